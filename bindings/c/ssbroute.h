@@ -113,7 +113,7 @@ typedef struct ssbroute_file {
     char const* name;    /* its path, by which messages, projects and :r refer to it */
     char const* server;  /* the server that it describes; exports name their own */
     char const* folder;  /* the folder that the user chose, if any; unrelated files in it are skipped */
-    void const* content; /* UTF-8, UTF-16 or Windows-1252 */
+    void const* content; /* UTF-8, or UTF-16 with a byte order mark */
     size_t size;
 } ssbroute_file;
 

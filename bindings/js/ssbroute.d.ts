@@ -213,7 +213,7 @@ export interface Import {
 export interface InputFile {
     /** Its path, by which messages, projects and `:r` refer to it. A `.md` file is Markdown that contains T-SQL. */
     name: string;
-    /** Text, or bytes in UTF-8, UTF-16 or Windows-1252. */
+    /** Text, or bytes in UTF-8, or in UTF-16 with a byte order mark. */
     content: string | Uint8Array | ArrayBuffer;
     /** The server that it describes. Exports name their own. */
     server?: string | null;

@@ -36,7 +36,8 @@ bool skips_derived_records(Results const& results, std::span<formats::GoldenCase
 
 Expected<Report> judge_results(std::string const& path, std::span<formats::GoldenCase const> corpus,
                                std::span<SelectedCase const> cases, RunOptions const& options) {
-    auto const sources = formats::read_sources({path}, formats::largest_source);
+    auto const sources =
+        formats::read_sources({path}, formats::largest_source, formats::InvalidBytes::replaced);
     if (!sources) return tl::unexpected(sources.error());
     if (sources->size() != 1) return tl::unexpected(Error{path, "is a directory; pass the results file"});
     auto const results = read_results(sources->front().text);

@@ -25,16 +25,16 @@ struct Transcript {
 
 tl::unexpected<Error> unusable(std::string message) { return tl::unexpected(Error{"", std::move(message)}); }
 
-Expected<Transcript> read_transcript(formats::DecodedText const& decoded) {
+Expected<Transcript> read_transcript(std::string_view text) {
     constexpr std::string_view chunk_mark = "ssbroute|";
     constexpr std::string_view end_mark = "ssbroute=";
     Transcript transcript;
-    std::istringstream lines(decoded.text);
+    std::istringstream lines{std::string(text)};
     std::string json;
     std::size_t chunks = 0;
     std::size_t number = 1;
     for (std::string line, previous; std::getline(lines, line); previous = line, ++number) {
-        line = std::string(trim(line));
+        line = std::string(trim(formats::without_leading_marks(line)));
         if (previous.starts_with("Msg ") && transcript.server_error.empty()) transcript.server_error = line;
         if (line.starts_with(chunk_mark) && line.ends_with('|')) {
             json += line.substr(chunk_mark.size(), line.size() - chunk_mark.size() - 1);
@@ -165,8 +165,9 @@ Expected<Results> results_of(Transcript const& transcript) {
 
 }  // namespace
 
-Expected<Results> read_results(std::string_view bytes) {
-    return formats::decode(bytes).and_then(read_transcript).and_then(results_of);
+Expected<Results> read_results(std::string_view text) {
+    if (auto error = formats::zero_byte_error(text)) return tl::unexpected(std::move(*error));
+    return read_transcript(text).and_then(results_of);
 }
 
 std::string scenario_fingerprint(formats::GoldenCase const& golden) {

@@ -65,7 +65,7 @@ struct Results {
 };
 
 /// Reads the output of one run, which may have ended early. Other lines that the client printed are ignored.
-Expected<Results> read_results(std::string_view bytes);
+Expected<Results> read_results(std::string_view text);
 
 /// Detects a case that has changed since the script was generated.
 std::string scenario_fingerprint(formats::GoldenCase const& golden);

@@ -72,15 +72,15 @@ std::string section_header(Suite suite, std::size_t edition) {
     return fmt::format("complete {} edition {}", section_name(suite), edition);
 }
 
-Expected<KnownFailures> read_known_failures(std::string const& path) {
-    auto const sources = formats::read_sources({path});
+Expected<KnownFailures> read_known_failures(std::string const& path, formats::InvalidBytes invalid_bytes) {
+    auto const sources = formats::read_sources({path}, formats::largest_document, invalid_bytes);
     if (!sources) return tl::unexpected(sources.error());
     if (sources->size() != 1) return tl::unexpected(Error{path, "expected one file"});
-    auto const decoded = formats::decode(sources->front().text);
-    if (!decoded) return tl::unexpected(Error{path, decoded.error().message});
-    if (auto const other = formats::other_format(decoded->text, {formats::OwnFormat::known_failures}))
-        return tl::unexpected(Error{path, other->message});
-    return parse_known_failures(path, decoded->text);
+    auto const& text = sources->front().text;
+    auto error = formats::zero_byte_error(text);
+    if (!error) error = formats::other_format(text, {formats::OwnFormat::known_failures});
+    if (error) return tl::unexpected(Error{path, error->message});
+    return parse_known_failures(path, text);
 }
 
 Expected<KnownFailures> parse_known_failures(std::string const& path, std::string const& text) {
@@ -91,7 +91,7 @@ Expected<KnownFailures> parse_known_failures(std::string const& path, std::strin
     for (std::string line; std::getline(lines, line);) {
         known.lines.push_back(line);
         auto const number = known.lines.size();
-        auto const words = words_before_comment(line);
+        auto const words = words_before_comment(std::string(formats::without_leading_marks(line)));
         if (words.empty()) continue;
         if (auto const header = section_begun_by(words)) {
             section = header->suite;

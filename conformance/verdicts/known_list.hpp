@@ -11,6 +11,7 @@
 
 #include "conformance/verdicts/suite.hpp"
 #include "conformance/verdicts/verdict.hpp"
+#include "io/files.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::conformance {
@@ -52,6 +53,8 @@ std::string section_header(Suite suite, std::size_t edition);
 
 /// An Error's place is the file and the line.
 Expected<KnownFailures> parse_known_failures(std::string const& path, std::string const& text);
-Expected<KnownFailures> read_known_failures(std::string const& path);
+/// A file that will be rewritten must refuse invalid bytes, which would be lost.
+Expected<KnownFailures> read_known_failures(
+    std::string const& path, formats::InvalidBytes invalid_bytes = formats::InvalidBytes::replaced);
 
 }  // namespace ssbroute::conformance

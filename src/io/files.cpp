@@ -10,6 +10,8 @@
 #include <system_error>
 #include <utility>
 
+#include "io/text_encoding.hpp"
+
 namespace ssbroute::formats {
 namespace {
 
@@ -31,14 +33,30 @@ Expected<std::string> read_all(std::istream& stream, std::string const& name, st
     return text;
 }
 
+std::string const standard_input = "-";
+
+Expected<std::unique_ptr<std::istream>> open_bytes(std::string const& path) {
+    if (path == standard_input) {
+        if (std::cin.eof()) return tl::unexpected(Error{known_as(path), "can be read only once"});
+        // The new stream takes over the buffer.
+        std::cin.setstate(std::ios::eofbit);
+        return std::make_unique<std::istream>(std::cin.rdbuf());
+    }
+    errno = 0;
+    auto file = std::make_unique<std::ifstream>(path, std::ios::binary);
+    if (!*file) return tl::unexpected(Error{path, "cannot open the file: " + reason(errno)});
+    return std::unique_ptr<std::istream>(std::move(file));
+}
+
 Expected<std::string> read_file(std::string const& path, std::size_t most_bytes) {
     record_input(path);
     std::error_code has_no_size;
-    if (auto const size = fs::file_size(path, has_no_size); !has_no_size && size > most_bytes)
+    if (auto const size = fs::file_size(path, has_no_size);
+        path != standard_input && !has_no_size && size > most_bytes)
         return tl::unexpected(Error{path, too_large(most_bytes)});
-    auto const file = open_input(path);
+    auto const file = open_bytes(path);
     if (!file) return tl::unexpected(file.error());
-    return read_all(**file, path, most_bytes);
+    return read_all(**file, known_as(path), most_bytes);
 }
 
 std::vector<std::string> json_files_below(std::string const& directory, fs::directory_options options,
@@ -60,8 +78,6 @@ Expected<std::vector<std::string>> files_below(std::string const& directory) {
     std::sort(files.begin(), files.end());
     return files;
 }
-
-std::string const standard_input = "-";
 
 std::set<std::string>& input_paths() {
     static std::set<std::string> paths;
@@ -98,39 +114,28 @@ Source read_beginning(std::string const& path, std::size_t bytes) {
     std::ifstream file(path, std::ios::binary);
     if (!file.read(source.text.data(), static_cast<std::streamsize>(source.text.size())))
         source.read_error = "cannot read the file: " + reason(errno);
-    return source;
+    return decoded(std::move(source));
 }
 
 Expected<std::unique_ptr<std::istream>> open_input(std::string const& path) {
-    if (path == standard_input) {
-        if (std::cin.eof()) return tl::unexpected(Error{known_as(path), "can be read only once"});
-        return std::make_unique<std::istream>(std::cin.rdbuf());
-    }
-    errno = 0;
-    auto file = std::make_unique<std::ifstream>(path, std::ios::binary);
-    if (!*file) return tl::unexpected(Error{path, "cannot open the file: " + reason(errno)});
-    return std::unique_ptr<std::istream>(std::move(file));
+    return open_bytes(path).map(
+        [](std::unique_ptr<std::istream> bytes) { return decoded(std::move(bytes)); });
 }
 
-Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths, std::size_t most_bytes) {
+Expected<std::vector<Source>> read_sources(std::vector<std::string> const& paths, std::size_t most_bytes,
+                                           InvalidBytes invalid_bytes) {
     std::vector<Source> sources;
     for (auto const& path : paths) {
-        if (path == standard_input) {
-            if (std::cin.eof()) return tl::unexpected(Error{known_as(path), "can be read only once"});
-            record_input(path);
-            auto text = read_all(std::cin, known_as(path), most_bytes);
-            if (!text) return tl::unexpected(std::move(text.error()));
-            sources.push_back({path, std::move(*text)});
-            continue;
-        }
         std::error_code no_matter;
         Expected<std::vector<std::string>> files = std::vector{path};
-        if (fs::is_directory(path, no_matter)) files = files_below(path);
+        if (path != standard_input && fs::is_directory(path, no_matter)) files = files_below(path);
         if (!files) return tl::unexpected(std::move(files.error()));
         for (auto const& file : *files) {
-            auto text = read_file(file, most_bytes);
-            if (!text) return tl::unexpected(std::move(text.error()));
-            sources.push_back({file, std::move(*text)});
+            auto bytes = read_file(file, most_bytes);
+            if (!bytes) return tl::unexpected(std::move(bytes.error()));
+            auto const& source = sources.emplace_back(decoded(Source{file, std::move(*bytes)}));
+            if (auto error = invalid_bytes_error(source); error && invalid_bytes == InvalidBytes::refused)
+                return tl::unexpected(in_source(source, std::move(*error)));
         }
     }
     return sources;

@@ -34,11 +34,18 @@ TEST(ReadSources, GivesFilesInTheOrderAskedForWhateverTheirNames) {
 
 TEST(ReadSources, ReadsEveryByteOfAFile) {
     TemporaryDirectory const directory;
-    std::string const text = std::string("\0\r\n\xFF\x1A", 5) + std::string(3U << 16U, 'x');
+    std::string const text = std::string("\0\r\n\x7F\x1A", 5) + std::string(3U << 16U, 'x');
     for (std::size_t const size : {std::size_t{0}, std::size_t{5}, std::size_t{1U << 16U}, text.size()}) {
         auto const file = directory.write("file.json", text.substr(0, size));
         EXPECT_EQ(read_sources({file}).value()[0].text, text.substr(0, size));
     }
+}
+
+TEST(ReadSources, RefusesOrReplacesInvalidBytes) {
+    TemporaryDirectory const directory;
+    auto const file = directory.write("file.json", "a\n\xFF");
+    EXPECT_THAT(read_sources({file}).error().message, testing::HasSubstr("line 2"));
+    EXPECT_EQ(read_sources({file}, largest_source, InvalidBytes::replaced).value()[0].text, "a\n\uFFFD");
 }
 
 TEST(ReadSources, SearchesADirectoryForJsonFilesInTheOrderOfTheirNames) {

@@ -16,11 +16,11 @@ struct InputLine {
     std::uint64_t number = 0;
     /// UTF-8. For a line that is too long, only its beginning.
     std::string text;
-    /// Set if the line is too long or cannot be decoded.
+    /// Set if the line is too long.
     std::optional<Error> error;
 };
 
-/// Reads UTF-8, or UTF-16 with a byte order mark. It never waits for input beyond the end of a line.
+/// Reads a stream from open_input. It never waits for input beyond the end of a line.
 class LineReader {
 public:
     explicit LineReader(std::istream& stream, std::size_t max_bytes = largest_document)
@@ -33,16 +33,12 @@ public:
 
 private:
     void read_line();
-    void read_through_line_feed();
-    void finish_utf_16_line();
     void append(char const* bytes, std::size_t count);
 
     std::istream& stream_;
     std::size_t max_bytes_;
     InputLine line_;
     std::uint64_t length_ = 0;  // of the current line, including discarded bytes
-    char last_byte_ = 0;
-    std::string utf_16_mark_;  // empty for UTF-8
     std::optional<Error> error_;
 };
 

@@ -4,7 +4,6 @@
 #include <gtest/gtest.h>
 #include <sstream>
 #include <string>
-#include <string_view>
 #include <vector>
 
 namespace ssbroute::formats {
@@ -39,16 +38,6 @@ TEST(LineReader, ContinuesAfterAnOverlongLine) {
 
 TEST(LineReader, StopsAtFourTimesTheLimit) {
     EXPECT_THAT(numbered_lines(std::string(21, 'x') + "\nx", 5), testing::ElementsAre("stopped"));
-}
-
-TEST(LineReader, SplitsUtf16OnlyAtLineFeeds) {
-    for (unsigned const first_shift : {0U, 8U}) {
-        std::string bytes;
-        for (unsigned const unit : std::u16string_view(u"\uFEFF\u010A\u0100\u0A0A\u0100\r\n\r\n\nx\n"))
-            bytes += {static_cast<char>(unit >> first_shift), static_cast<char>(unit >> (8 - first_shift))};
-        EXPECT_THAT(numbered_lines(bytes), testing::ElementsAre("1 \u010A\u0100\u0A0A\u0100", "4 x"));
-        EXPECT_EQ(numbered_lines(bytes + "y").back(), "5 error");
-    }
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,7 +12,7 @@
 
 namespace ssbroute::formats {
 
-/// A text under the name of its file; `-` is standard input. A text that is of no file has no name.
+/// A text in UTF-8 under the name of its file; `-` is standard input. A text that is of no file has no name.
 struct Source {
     std::string name;
     std::string text;
@@ -22,6 +23,13 @@ struct Source {
     /// For a file in a folder: why it could not be read, or how much of it follows `text` and was not needed.
     std::string read_error = {};
     std::uintmax_t unread_bytes = 0;
+    /// Set by decoding: the former size of `text`, and the first line that had invalid bytes, or 0.
+    std::optional<std::size_t> encoded_bytes = std::nullopt;
+    std::size_t first_invalid_line = 0;
+
+    [[nodiscard]] std::uintmax_t file_size() const {
+        return encoded_bytes.value_or(text.size()) + unread_bytes;
+    }
 };
 
 /// The most bytes that a script or an export may have.

@@ -1,30 +1,42 @@
-// Texts as they lie on disks of SQL Server's world, to UTF-8.
+// Turns bytes into text. Input is UTF-8, or UTF-16 if it begins with that byte order mark.
 #pragma once
 
-#include <string>
+#include <istream>
+#include <memory>
+#include <optional>
 #include <string_view>
 
+#include "io/source.hpp"
 #include "model/error.hpp"
 
 namespace ssbroute::formats {
 
-struct DecodedText {
-    /// In UTF-8, with line feeds at the ends of lines, and without byte order marks: where files were joined
-    /// they stand in the middle too.
-    std::string text;
-    /// It was no UTF-8, and nothing in it says that this is right.
-    bool is_taken_for_windows_1252 = false;
-};
+/// Joined files have it in the middle. Readers take it for white space, except inside a string or a cell.
+inline constexpr std::string_view byte_order_mark = "\uFEFF";
 
-/// What to say then.
-inline constexpr std::string_view taken_for_windows_1252 =
-    "the file is not valid UTF-8, so it is read as Windows-1252; check names with non-ASCII letters, "
-    "or "
-    "save it as UTF-8";
+inline constexpr std::string_view not_utf_8 = "found bytes that are not UTF-8; save the file as UTF-8";
 
-/// Reads UTF-8, UTF-16 of either order with a byte order mark, or without one where the first characters are
-/// ASCII, and else Windows-1252. An Error for UTF-32, for UTF-16 that is damaged, and for bytes that are in
-/// no text.
-Expected<DecodedText> decode(std::string_view bytes);
+/// Converts the source's bytes to UTF-8 without the leading mark. Invalid bytes become U+FFFD.
+Source decoded(Source source);
+
+/// Converts a stream to UTF-8 without reading past the end of a line. Invalid input stays invalid, and the
+/// leading mark of UTF-8 stays.
+std::unique_ptr<std::istream> decoded(std::unique_ptr<std::istream> bytes);
+
+/// Whether decoding lost characters of this text.
+constexpr bool has_lost_characters(std::string_view text) {
+    return text.find("\uFFFD") != std::string_view::npos;
+}
+
+/// For the JSON formats, in which a U+FFFD that the file really has is an ordinary character.
+std::optional<Error> invalid_bytes_error(Source const& source);
+
+/// No format allows a zero byte.
+std::optional<Error> zero_byte_error(std::string_view text);
+
+constexpr std::string_view without_leading_marks(std::string_view text) {
+    while (text.starts_with(byte_order_mark)) text.remove_prefix(byte_order_mark.size());
+    return text;
+}
 
 }  // namespace ssbroute::formats

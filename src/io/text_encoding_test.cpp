@@ -2,6 +2,9 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <iterator>
+#include <sstream>
+#include <string>
 
 namespace ssbroute::formats {
 namespace {
@@ -9,92 +12,75 @@ namespace {
 using namespace std::string_literals;
 using testing::HasSubstr;
 
-std::string text_of(std::string const& bytes) { return decode(bytes).value().text; }
+Source decoded_file(std::string const& bytes) { return decoded(Source{"file", bytes}); }
 
-std::string fault_of(std::string const& bytes) {
-    auto const text = decode(bytes);
-    EXPECT_FALSE(text);
-    return text ? "" : text.error().message;
+std::string decoded_stream(std::string const& bytes) {
+    auto const stream = decoded(std::make_unique<std::istringstream>(bytes));
+    return {std::istreambuf_iterator<char>(*stream), std::istreambuf_iterator<char>()};
 }
 
-TEST(Decode, LeavesUtf8) {
-    EXPECT_EQ(text_of(""), "");
-    EXPECT_EQ(text_of("USE a"), "USE a");
-    EXPECT_EQ(text_of("\u00E9\u20AC\U0001F600"), "\u00E9\u20AC\U0001F600");
+std::string utf_16_bytes(std::u16string const& text, unsigned first_shift) {
+    std::string bytes;
+    for (unsigned const unit : u"\uFEFF" + text)
+        bytes += {static_cast<char>(unit >> first_shift), static_cast<char>(unit >> (8 - first_shift))};
+    return bytes;
 }
 
-TEST(Decode, TakesTheByteOrderMarkAway) {
-    EXPECT_EQ(text_of("\xEF\xBB\xBFUSE a"), "USE a");
-    EXPECT_EQ(text_of("\xEF\xBB\xBF"), "");
-    EXPECT_EQ(text_of("\xFF\xFEU\0S\0"s), "US");
-    EXPECT_EQ(text_of("\xFE\xFF\0U\0S"s), "US");
-    EXPECT_EQ(text_of("\xFF\xFE"), "");
+TEST(Decoding, RemovesOnlyTheLeadingMark) {
+    EXPECT_EQ(decoded_file("").text, "");
+    EXPECT_EQ(decoded_file("\uFEFF'\uFEFFa'\r\x1B[0m\x1A").text, "'\uFEFFa'\r\x1B[0m\x1A");
+    EXPECT_EQ(decoded_file(utf_16_bytes(u"'\uFEFFa'", 0)).text, "'\uFEFFa'");
 }
 
-TEST(Decode, TakesByteOrderMarksOutOfJoinedFiles) {
-    EXPECT_EQ(text_of("\xEF\xBB\xBFUSE a\n\xEF\xBB\xBFUSE b\n\xEF\xBB\xBF"), "USE a\nUSE b\n");
-    EXPECT_EQ(text_of("\xFF\xFEU\0\n\0\xFF\xFES\0"s), "U\nS");
-    EXPECT_EQ(text_of("USE a\n\x1A"), "USE a\n");
+TEST(Decoding, ReadsUtf16InEitherOrder) {
+    // A stream is converted in pieces, which must not split a surrogate pair.
+    for (std::size_t const length : {0U, 4094U, 4095U, 4096U})
+        for (unsigned const shift : {0U, 8U}) {
+            auto const bytes =
+                utf_16_bytes(std::u16string(length, u'x') + u"\U0001F600\u010A\u0A0A\r\n\u0100", shift);
+            auto const text = std::string(length, 'x') + "\U0001F600\u010A\u0A0A\r\n\u0100";
+            EXPECT_EQ(decoded_file(bytes).text, text);
+            EXPECT_EQ(decoded_file(bytes).file_size(), bytes.size());
+            EXPECT_EQ(decoded_stream(bytes), text);
+        }
 }
 
-TEST(Decode, RemovesByteOrderMarksFromAFileThatIsNotUtf8) {
-    EXPECT_EQ(text_of("\xEF\xBB\xBFUSE a -- caf\xE9"), "USE a -- caf\u00E9");
-    EXPECT_EQ(text_of("-- caf\xE9\n\xEF\xBB\xBFUSE a\n\xEF\xBB\xBF"), "-- caf\u00E9\nUSE a\n");
-    EXPECT_TRUE(decode("\xEF\xBB\xBF\xE9").value().is_taken_for_windows_1252);
-    // Part of a mark is text, and so are its three letters in UTF-8.
-    EXPECT_EQ(text_of("\xEF\xBB \xBF"), "\u00EF\u00BB \u00BF");
-    EXPECT_EQ(text_of("\u00EF\u00BB\u00BF"), "\u00EF\u00BB\u00BF");
+TEST(Decoding, DoesNotReadAStreamPastTheLine) {
+    auto bytes = std::make_unique<std::istringstream>(utf_16_bytes(u"a\nb\n", 0));
+    auto& original = *bytes;
+    auto const stream = decoded(std::move(bytes));
+    std::string line;
+    std::getline(*stream, line);
+    EXPECT_EQ(line, "a");
+    EXPECT_EQ(original.tellg(), 6);
 }
 
-TEST(Decode, EndsLinesOfOldMacintoshProgramsAsOthers) {
-    EXPECT_EQ(text_of("USE a\rGO\r"), "USE a\nGO\n");
-    EXPECT_EQ(text_of("USE a\r\nGO\r\n"), "USE a\r\nGO\r\n");
+TEST(Decoding, LeavesOtherStreamsAsTheyAre) {
+    for (std::string const bytes : {"", "\u00E9\n", "\xFF{}", "\xFE"})
+        EXPECT_EQ(decoded_stream(bytes), bytes);
 }
 
-TEST(Decode, RefusesBytesOfNoText) {
-    EXPECT_THAT(fault_of("USE a\nUSE b\n\0\1\2"s), HasSubstr("line 3: expected text, found a zero byte"));
+TEST(Decoding, ReplacesOnlyTheInvalidBytes) {
+    auto const source = decoded_file("\u00E9\n'\xE9' \xE2\x82");
+    EXPECT_EQ(source.text, "\u00E9\n'\uFFFD' \uFFFD");
+    EXPECT_THAT(invalid_bytes_error(source).value().message, HasSubstr("line 2: "));
+    EXPECT_FALSE(invalid_bytes_error(decoded_file("\uFFFD")));
 }
 
-TEST(Decode, AcceptsTheBytesOfAnyCodePage) {
-    // Shift JIS, and the other bytes that have no character in Windows-1252.
-    EXPECT_EQ(decode("-- \x81\x42\x8D\x8F\x90\x9D").value().text, "-- \u0081B\u008D\u008F\u0090\u009D");
+TEST(Decoding, TreatsDamagedUtf16AsInvalidBytes) {
+    for (auto const& bytes : {"\xFF\xFEU\0S"s, "\xFF\xFEU\0\x3D\xD8"s, "\xFF\xFEU\0\x00\xDE"s}) {
+        EXPECT_EQ(decoded_file(bytes).text, "U\uFFFD");
+        EXPECT_TRUE(invalid_bytes_error(decoded_file(bytes)));
+    }
+    EXPECT_EQ(decoded_file("\xFF\xFE\x3D\xD8'\0"s).text, "\uFFFD'");
 }
 
-TEST(Decode, KnowsUtf16WithoutAByteOrderMark) {
-    EXPECT_EQ(text_of("U\0S\0E\0 \0\xE9\0\xAC\x20"s), "USE \u00E9\u20AC");
-    EXPECT_EQ(text_of("\0U\0S\0E\0 \0\xE9\x20\xAC"s), "USE \u00E9\u20AC");
-    EXPECT_EQ(text_of("G\0"s), "G");
-}
-
-TEST(Decode, ReadsSurrogatePairs) {
-    EXPECT_EQ(text_of("\xFF\xFE\x3D\xD8\x00\xDE"s), "\U0001F600");
-    EXPECT_EQ(text_of("\xFE\xFF\xD8\x3D\xDE\x00"s), "\U0001F600");
-}
-
-TEST(Decode, TakesWhatIsNoUtf8ForWindows1252) {
-    EXPECT_EQ(text_of("caf\xE9"), "caf\u00E9");
-    EXPECT_EQ(text_of("\x80\x93\x94\x9F\xFF"), "\u20AC\u201C\u201D\u0178\u00FF");
-    EXPECT_TRUE(decode("caf\xE9").value().is_taken_for_windows_1252);
-    EXPECT_FALSE(decode("caf\u00E9").value().is_taken_for_windows_1252);
-    // One byte that is no UTF-8 makes all of it Windows-1252.
-    EXPECT_EQ(text_of("\xC3\xA9 \xE9"), "\u00C3\u00A9 \u00E9");
-    // Overlong, a surrogate, cut off.
-    EXPECT_EQ(text_of("\xC0\x80"), "\u00C0\u20AC");
-    EXPECT_EQ(text_of("\xED\xA0\x80"), "\u00ED\u00A0\u20AC");
-    EXPECT_EQ(text_of("\xE2\x82"), "\u00E2\u201A");
-}
-
-TEST(Decode, RefusesUtf16ThatIsNone) {
-    EXPECT_THAT(fault_of("\xFF\xFEU\0S"s), HasSubstr("odd number of bytes"));
-    EXPECT_THAT(fault_of("\xFF\xFEU\0\x3D\xD8"s), HasSubstr("unpaired surrogate at byte 2"));
-    EXPECT_THAT(fault_of("\xFF\xFE\x3D\xD8U\0"s), HasSubstr("unpaired surrogate at byte 0"));
-    EXPECT_THAT(fault_of("\xFF\xFE\x00\xDE"s), HasSubstr("unpaired surrogate at byte 0"));
-    EXPECT_THAT(fault_of("\xFF\xFE\x3D"s), HasSubstr("odd number of bytes"));
-}
-
-TEST(Decode, RefusesUtf32) {
-    EXPECT_THAT(fault_of("\xFF\xFE\0\0U\0\0\0"s), HasSubstr("UTF-32"));
-    EXPECT_THAT(fault_of("\0\0\xFE\xFF\0\0\0U"s), HasSubstr("UTF-32"));
+TEST(Decoding, NamesTheCausesOfAZeroByte) {
+    for (auto const& bytes : {"U\0S\0"s, "\0U\0S"s, "\xFF\xFE\0\0U\0\0\0"s})
+        EXPECT_THAT(zero_byte_error(decoded_file(bytes).text).value().message,
+                    testing::AllOf(HasSubstr("UTF-16"), HasSubstr("UTF-32")));
+    EXPECT_THAT(zero_byte_error("a\nb\n\0"s).value().message, HasSubstr("line 3: "));
+    EXPECT_FALSE(zero_byte_error("USE a"));
 }
 
 }  // namespace

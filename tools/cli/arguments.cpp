@@ -17,6 +17,15 @@
 namespace ssbroute::cli {
 namespace {
 
+// CLI11 reads `[a,b]` as a list, and gives `--option=` the next argument as its value. It does neither if
+// the argument ends with this character, which no real argument can contain.
+constexpr char guard = '\0';
+
+std::string unguarded(std::string argument) {
+    std::erase(argument, guard);
+    return argument;
+}
+
 // The chain of parsed commands, starting with the program itself.
 std::vector<CLI::App const*> parsed_commands(CLI::App const& program) {
     std::vector<CLI::App const*> path = {&program};
@@ -64,18 +73,19 @@ Error unknown_argument(CLI::App const& command, std::string const& argument) {
     return {"", fmt::format("{} '{}'{}", problem, name, advice)};
 }
 
-// CLI11 takes the next argument as the value, even if it is an option. An unset variable would then remove
-// that option from the command line.
+// An unset variable leaves an option with an empty value, or with the next option as its value.
 std::optional<Error> first_missing_value(CLI::App const& program) {
     for (auto const* command : parsed_commands(program))
         for (auto const* option : command->get_options(&CLI::Option::nonpositional))
-            for (auto const& value : option->results())
-                if (auto const name = value.substr(0, value.find('='));
-                    name.starts_with("--") && command->get_option_no_throw(name) != nullptr)
-                    return Error{
-                        option->get_name(),
-                        fmt::format("the value is missing before the option {}; check for an unset variable",
-                                    name)};
+            for (auto const& value : option->results()) {
+                auto const name = value.substr(0, value.find('='));
+                bool const is_option =
+                    name.starts_with("--") && command->get_option_no_throw(name) != nullptr;
+                if (is_option || unguarded(value).empty())
+                    return Error{option->get_name(),
+                                 fmt::format("the value is {}; check for an unset variable",
+                                             is_option ? "missing before the option " + name : "empty")};
+            }
     return std::nullopt;
 }
 
@@ -83,7 +93,7 @@ std::optional<Error> first_missing_value(CLI::App const& program) {
 std::optional<Error> first_unknown_argument(CLI::App const& program) {
     for (auto const* command : parsed_commands(program))
         for (auto const& argument : command->remaining())
-            if (argument != "--") return unknown_argument(*command, argument);
+            if (argument != "--") return unknown_argument(*command, unguarded(argument));
     return std::nullopt;
 }
 
@@ -96,20 +106,13 @@ void rewrite_help_command(std::vector<std::string>& arguments) {
     arguments.emplace_back("--help");
 }
 
-// `decide --reading` and `report merge --report` accept several KEY=VALUE words in a row, so CLI11 would also
-// take the file names that follow as values. A `--` after the last KEY=VALUE ends the list.
-void end_value_lists(std::vector<std::string>& arguments) {
-    if (arguments.empty() || (arguments.front() != "decide" && arguments.front() != "report")) return;
-    bool is_in_list = false;
-    for (std::size_t i = 1; i < arguments.size(); ++i) {
-        auto const has_value = [&](std::size_t at) { return arguments[at].find('=') != std::string::npos; };
-        if (arguments[i].starts_with('-') && arguments[i] != "-") {
-            is_in_list = arguments[i].starts_with("--reading") || arguments[i].starts_with("--report");
-        } else if (is_in_list && has_value(i - 1) && !has_value(i)) {
-            arguments.insert(arguments.begin() + static_cast<std::ptrdiff_t>(i), "--");
-            is_in_list = false;
-        }
+// Every option takes one value, and gets it without the guard.
+void take_values_as_typed(CLI::App& command) {
+    for (auto* option : command.get_options()) {
+        if (option->nonpositional()) option->allow_extra_args(false);
+        option->transform(unguarded);
     }
+    for (auto* nested : command.get_subcommands({})) take_values_as_typed(*nested);
 }
 
 ExitStatus print_result(std::string const& text) {
@@ -123,7 +126,9 @@ ExitStatus print_result(std::string const& text) {
 std::optional<ExitStatus> parse_arguments(CLI::App& program, int argc, char const* const* argv) {
     std::vector<std::string> arguments(argv + std::min(argc, 1), argv + argc);
     rewrite_help_command(arguments);
-    end_value_lists(arguments);
+    for (auto& argument : arguments)
+        if (argument.ends_with(']') || argument.ends_with('=')) argument += guard;
+    take_values_as_typed(program);
     // CLI11 takes the arguments in reverse.
     std::reverse(arguments.begin(), arguments.end());
     try {
@@ -142,11 +147,6 @@ std::optional<ExitStatus> parse_arguments(CLI::App& program, int argc, char cons
     if (!program.get_subcommands().empty()) return std::nullopt;
     print_result(program.help());
     return ExitStatus::unusable;
-}
-
-void warn_if_empty(CLI::App const& command, std::string const& option) {
-    if (command.count(option) > 0 && command.get_option(option)->results().back().empty())
-        complain({option, "warning: the value is empty, so the option is ignored"});
 }
 
 }  // namespace ssbroute::cli

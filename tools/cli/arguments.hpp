@@ -3,7 +3,6 @@
 
 #include <CLI/CLI.hpp>
 #include <optional>
-#include <string>
 
 #include "cli/exit_status.hpp"
 
@@ -12,8 +11,5 @@ namespace ssbroute::cli {
 /// Returns nothing if a command is ready to run. Otherwise prints the help, the version or an error, and
 /// returns the exit status.
 std::optional<ExitStatus> parse_arguments(CLI::App& program, int argc, char const* const* argv);
-
-/// For an option whose empty value means that it was not given. The usual cause is an unset variable.
-void warn_if_empty(CLI::App const& command, std::string const& option);
 
 }  // namespace ssbroute::cli

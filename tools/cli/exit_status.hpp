@@ -10,7 +10,6 @@ enum class ExitStatus {
     failure = 1,
     /// Unusable input or arguments.
     unusable = 2,
-    // Status 3 is reserved: version 0.1.0 used it for the state limit of check-history.
     /// The reader of standard output stopped early. Shells report this status for SIGPIPE.
     broken_pipe = 141,
 };

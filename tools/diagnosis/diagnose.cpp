@@ -193,26 +193,33 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
     Diagnosis found{question.after_fixes
                         ? plan_fixes(estate, conversations, options).fixed.previewing({estate})
                         : estate};
-    auto plan = plan_fixes(found.estate, conversations, options);
-    note_backlogs(found.estate, plan, conversations);
-    auto moves = diagnose_moves(found.estate, conversations, question.limits);
-    QueueEvidence evidence(found.estate);
     bool const has_waiting = any_of(conversations, [](Conversation const& one) { return one.is_waiting(); });
+    // A message past the limit of paths is refused here, and not explored again.
+    std::vector<Conversation> within_limit;
     found.answers.reserve(conversations.size());
     for (auto const& one : conversations) {
-        auto const index = found.answers.size();
-        if (question.progress) question.progress(index, conversations.size());
         MessageAnswer answer{estate.server(one.server).name,
                              *Scenario::create(found.estate.targets(one.server), one.message, estate.now()),
                              one.from_service, one.is_waiting() || !has_waiting ? one.dialog.count : 0};
         if (auto outcomes = first_outcomes(answer.scenario, question.limits, question.lists_expired_routes)) {
             answer.outcomes = std::move(*outcomes);
-            AnswerBuilder(found.estate, one, question, answer)
-                .build(std::move(plan.causes[index]), std::move(moves[index]), plan.fixed, evidence);
+            within_limit.push_back(one);
         } else {
             answer.error = outcomes.error();
         }
         found.answers.push_back(std::move(answer));
+    }
+    auto plan = plan_fixes(found.estate, within_limit, options);
+    note_backlogs(found.estate, plan, within_limit);
+    auto moves = diagnose_moves(found.estate, within_limit, question.limits);
+    QueueEvidence evidence(found.estate);
+    std::size_t index = 0;
+    for (auto& answer : found.answers) {
+        if (answer.error) continue;
+        if (question.progress) question.progress(index, within_limit.size());
+        AnswerBuilder(found.estate, within_limit[index], question, answer)
+            .build(std::move(plan.causes[index]), std::move(moves[index]), plan.fixed, evidence);
+        ++index;
     }
     std::vector<Diagnostic const*> reported;
     for (auto const& answer : found.answers)

@@ -8,22 +8,10 @@
 #include "formats/json/outline.hpp"
 #include "formats/json/own_formats.hpp"
 #include "io/text_encoding.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::formats {
 namespace {
-
-constexpr std::string_view json_whitespace = " \t\r\n";
-
-// Windows PowerShell redirects output as UTF-16. Other encodings are left to the JSON parser, which rejects
-// them instead of guessing the characters of a name.
-std::string text_of_lines(Source const& source) {
-    constexpr std::string_view utf_8_mark = "\xEF\xBB\xBF";
-    if (source.text.starts_with(utf_8_mark)) return source.text.substr(utf_8_mark.size());
-    bool const is_utf_16 = source.text.starts_with("\xFF\xFE") || source.text.starts_with("\xFE\xFF");
-    if (!is_utf_16) return source.text;
-    auto decoded = decode(source.text);
-    return decoded ? std::move(decoded->text) : source.text;
-}
 
 Expected<std::vector<GoldenCase>> decisions_in(Source const& source) {
     if (has_case_lines(source)) return read_case_lines(source, read_flat, "timeline");
@@ -69,14 +57,14 @@ Error in_case_at(Source const& source, std::size_t first_line, Error const& erro
 
 }  // namespace
 
-bool has_case_lines(Source const& source) { return starts_with_case(text_of_lines(source)); }
+bool has_case_lines(Source const& source) { return starts_with_case(source.text); }
 
 Expected<std::vector<CaseLine>> case_lines(Source const& source) {
     std::vector<CaseLine> result;
-    auto const text = text_of_lines(source);
+    std::string_view const text = source.text;
     for (std::size_t start = 0, number = 1; start < text.size();) {
-        auto const lines = lines_of_first_case(std::string_view(text).substr(start));
-        if (lines.find_first_not_of(json_whitespace) != std::string_view::npos) {
+        auto const lines = lines_of_first_case(text.substr(start));
+        if (!trim(without_leading_marks(lines)).empty()) {
             auto value = parse_json(lines);
             if (!value) return tl::unexpected(in_case_at(source, number, value.error()));
             result.push_back({number, std::move(*value)});

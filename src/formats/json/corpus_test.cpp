@@ -45,11 +45,9 @@ std::string case_line(std::string const& id) {
 
 TEST(CaseLines, AreReadAsEditorsAndShellsSaveThem) {
     auto const plain = case_line("a/one") + "\n" + case_line("derived/a/one/x+y.2");
-    std::string utf_16 = "\xFF\xFE";
-    for (char const c : plain) utf_16 += {c, '\0'};
     auto const edited =
         "\xEF\xBB\xBF\r\n" + case_line("a/one") + "\r\n\r\n" + case_line("derived/a/one/x+y.2") + "\r\n \r\n";
-    for (auto const& text : {plain, utf_16, edited}) {
+    for (auto const& text : {plain, edited}) {
         auto const cases = decisions_of({{"cases.jsonl", text}});
         ASSERT_TRUE(cases) << cases.error().message;
         ASSERT_EQ(cases->size(), 2U);

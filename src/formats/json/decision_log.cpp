@@ -10,6 +10,7 @@
 #include "formats/json/object_reader.hpp"
 #include "formats/json/outline.hpp"
 #include "formats/json/scenario_json.hpp"
+#include "io/text_encoding.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -73,11 +74,10 @@ DecisionRecord read_decision_record(InputLine const& line) {
 }
 
 std::optional<Error> log_layout_error(InputLine const& line) {
-    std::string_view text = line.text;
+    auto const text = without_leading_marks(line.text);
     if (line.number == 1 && text.starts_with("\x1F\x8B"))
         return Error{"",
                      "the file is compressed with gzip; use `gzip -dc FILE | ssbroute check-decisions -`"};
-    if (text.starts_with("\xEF\xBB\xBF")) text.remove_prefix(3);
     bool const only_opens = text.find_first_not_of("[{ \t\r") == std::string_view::npos;
     auto const indent = std::min(text.find_first_not_of(" \t"), text.size());
     bool const is_indented_member = indent > 0 && text.substr(indent).starts_with('"');
@@ -87,8 +87,8 @@ std::optional<Error> log_layout_error(InputLine const& line) {
                  "convert the file with `jq -c .` (an array with `jq -c '.[]'`)"};
 }
 
-bool is_decision_log(std::string_view bytes) {
-    std::istringstream beginning(std::string(bytes.substr(0, log_sample_bytes)));
+bool is_decision_log(std::string_view text) {
+    std::istringstream beginning(std::string(text.substr(0, log_sample_bytes)));
     LineReader lines(beginning);
     auto const* first = lines.next();
     if (first == nullptr) return false;

@@ -47,6 +47,6 @@ std::optional<Error> log_layout_error(InputLine const& line);
 inline constexpr std::size_t log_sample_bytes = 1U << 20U;
 
 /// Whether the first line has a scenario and an outcome.
-bool is_decision_log(std::string_view bytes);
+bool is_decision_log(std::string_view text);
 
 }  // namespace ssbroute::formats

@@ -2,40 +2,26 @@
 
 #include "formats/json/document_builder.hpp"
 #include "formats/json/outline.hpp"
+#include "io/text_encoding.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
-namespace {
-
-bool looks_like_utf_16(std::string_view text) {
-    if (text.size() < 2) return false;
-    bool const has_mark = text.substr(0, 2) == "\xFF\xFE" || text.substr(0, 2) == "\xFE\xFF";
-    return has_mark || text[0] == '\0' || text[1] == '\0';
-}
-
-}  // namespace
 
 Expected<Json> parse_json(std::string_view text) {
-    constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-    auto const begins_with_mark = [&] { return text.substr(0, byte_order_mark.size()) == byte_order_mark; };
-    if (begins_with_mark()) text.remove_prefix(byte_order_mark.size());
-    // The parser would take another one away.
-    if (begins_with_mark()) return tl::unexpected(Error{"", "expected JSON, found a second byte order mark"});
+    text = without_leading_marks(text);
     if (text.find_first_not_of(" \t\r\n") == std::string_view::npos)
         return tl::unexpected(Error{"", "expected JSON, found nothing"});
-    if (looks_like_utf_16(text)) return tl::unexpected(Error{"", "expected UTF-8, found UTF-16"});
-    // The parser would take it for the end.
-    if (auto const zero = text.find('\0'); zero != std::string_view::npos)
-        return tl::unexpected(
-            Error{"", end_of(text.substr(0, zero + 1)) + ": expected JSON, found a zero byte"});
+    // The parser would take a zero byte for the end.
+    if (auto error = zero_byte_error(text)) return tl::unexpected(std::move(*error));
     // A parsed value takes many times the memory of its text, so limiting the file size is not enough.
     if (has_more_values_than(10'000'000, text))
         return tl::unexpected(
             Error{"", "the JSON has more than the limit of 10,000,000 values; split it into smaller parts"});
 
     DocumentBuilder builder(text);
-    if (!Json::sax_parse(text, &builder)) return tl::unexpected(*builder.error());
-    return builder.take();
+    if (Json::sax_parse(text, &builder)) return builder.take();
+    if (auto const spaced = with_marks_as_spaces(text)) return parse_json(*spaced);
+    return tl::unexpected(*builder.error());
 }
 
 std::string to_line(OrderedJson const& value) {

@@ -18,9 +18,8 @@ inline constexpr std::size_t deepest_nesting = 64;
 
 inline constexpr std::string_view trailing_comma_message = "JSON does not allow a trailing comma; remove it";
 
-/// Parses one JSON text in UTF-8; a byte order mark is accepted. An Error tells line
-/// and column, or, for repeated members and deep nesting, the pointer; the text's own words in it are
-/// shortened.
+/// Parses one JSON text in UTF-8; a byte order mark between tokens is white space. An Error tells line and
+/// column, or, for repeated members and deep nesting, the pointer; the text's own words in it are shortened.
 Expected<Json> parse_json(std::string_view text);
 
 /// One line of JSON. What is no UTF-8 is replaced, never thrown at.

@@ -73,23 +73,17 @@ TEST(ParseJson, AcceptsAByteOrderMarkAndCountsColumnsBehindIt) {
     EXPECT_THAT(fault_of_text("\xEF\xBB\xBF[x]").message, StartsWith("line 1, column 2: "));
 }
 
-TEST(ParseJson, RefusesASecondByteOrderMark) {
-    EXPECT_EQ(fault_of_text("\xEF\xBB\xBF\xEF\xBB\xBF{}"),
-              (Error{"", "expected JSON, found a second byte order mark"}));
-}
-
-TEST(ParseJson, NamesUtf16InEitherByteOrderWithAndWithoutAMark) {
-    std::string const little("{\0}\0", 4);
-    std::string const big("\0{\0}", 4);
-    for (auto const& text : {little, big, "\xFF\xFE" + little, "\xFE\xFF" + big})
-        EXPECT_EQ(fault_of_text(text), (Error{"", "expected UTF-8, found UTF-16"}));
+TEST(ParseJson, TakesAByteOrderMarkForWhiteSpaceOnlyBetweenTokens) {
+    EXPECT_EQ(parse_json("\uFEFF\uFEFF{\"a\":\uFEFF[\"\\\"\uFEFF\"]}\uFEFF").value(),
+              Json::parse(R"({"a": ["\"\uFEFF"]})"));
+    EXPECT_FALSE(parse_json("[1\uFEFF2]"));
 }
 
 TEST(ParseJson, RefusesAZeroByteWhereverItStands) {
     for (auto const& text : {std::string("{}\0", 3), std::string("{}\0x", 4)})
-        EXPECT_EQ(fault_of_text(text), (Error{"", "line 1, column 3: expected JSON, found a zero byte"}));
-    EXPECT_EQ(fault_of_text(std::string("[\n\"a\0\"]", 7)).message,
-              "line 2, column 3: expected JSON, found a zero byte");
+        EXPECT_THAT(fault_of_text(text).message, StartsWith("line 1: found a zero byte"));
+    EXPECT_THAT(fault_of_text(std::string("[\n\"a\0\"]", 7)).message,
+                StartsWith("line 2: found a zero byte"));
 }
 
 TEST(ParseJson, RefusesInvalidUtf8) {

@@ -3,6 +3,8 @@
 #include <cstddef>
 #include <utility>
 
+#include "io/text_encoding.hpp"
+
 namespace ssbroute::formats {
 namespace {
 
@@ -96,10 +98,25 @@ std::ptrdiff_t nesting_change(std::string_view line) {
     return change;
 }
 
+std::optional<std::string> with_marks_as_spaces(std::string_view text) {
+    std::optional<std::string> spaced;
+    for (std::size_t at = 0; at < text.size(); ++at) {
+        if (text[at] == '"') {
+            at = end_of_string(text, at);
+        } else if (text.substr(at).starts_with(byte_order_mark)) {
+            if (!spaced) spaced = text;
+            spaced->replace(at, byte_order_mark.size(), byte_order_mark.size(), ' ');
+        }
+    }
+    return spaced;
+}
+
 ObjectOutline outline_of(std::string_view text) {
     OutlineScanner scanner;
     Json::sax_parse(text, &scanner);
-    return scanner.take();
+    auto outline = scanner.take();
+    auto const spaced = outline.has_syntax_error ? with_marks_as_spaces(text) : std::nullopt;
+    return spaced ? outline_of(*spaced) : outline;
 }
 
 std::optional<Json> id_of(Json const& object) {

@@ -33,4 +33,7 @@ std::ptrdiff_t nesting_change(std::string_view line);
 /// The member `id` of a parsed object, if it is an integer or a string.
 std::optional<Json> id_of(Json const& object);
 
+/// The text with spaces for the byte order marks outside strings. Empty if it has none.
+std::optional<std::string> with_marks_as_spaces(std::string_view text);
+
 }  // namespace ssbroute::formats

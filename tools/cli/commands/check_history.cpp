@@ -1,11 +1,8 @@
 #include "cli/commands/check_history.hpp"
 
-#include <cerrno>
 #include <fmt/format.h>
-#include <fstream>
-#include <iostream>
+#include <istream>
 #include <optional>
-#include <system_error>
 #include <utility>
 
 #include "cli/options/case_input.hpp"
@@ -132,19 +129,15 @@ CheckHistory::CheckHistory(CLI::App& program)
 ExitStatus CheckHistory::run() const {
     auto profile = options_.profile();
     if (!profile) return complain(profile.error());
-    std::ifstream file;
-    if (file_ != "-") {
-        errno = 0;
-        file.open(file_, std::ios::binary);
-        if (!file || file.peek() == std::ifstream::traits_type::eof())
-            return complain({file_, "the file is empty or cannot be read" +
-                                        (errno != 0 ? ": " + std::generic_category().message(errno) : "")});
-    }
+    auto const input = formats::open_input(file_);
+    if (!input) return complain(input.error());
+    if ((*input)->peek() == std::istream::traits_type::eof())
+        return complain({formats::known_as(file_), "the file is empty or cannot be read"});
     auto const answers = conformance::answers_in(*profile);
     conformance::Answers consulted = 0;
     profile->consulted = &consulted;
     auto* const judge = merges_logs_ ? judge_merged : judge_in_file_order;
-    auto const recording = judge(file_ == "-" ? std::cin : file, *profile, judge_);
+    auto const recording = judge(**input, *profile, judge_);
     if (!recording) return complain(formats::in_source({file_, ""}, refusal_of(file_, recording.error())));
     auto const& judged = recording->judged;
     Output output;

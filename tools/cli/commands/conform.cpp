@@ -16,12 +16,12 @@
 #include <type_traits>
 #include <utility>
 
-#include "cli/arguments.hpp"
 #include "cli/bundled.hpp"
 #include "cli/commands/conform_laws.hpp"
 #include "cli/interrupts.hpp"
 #include "cli/options/case_input.hpp"
 #include "cli/options/given_options.hpp"
+#include "cli/options/numbers.hpp"
 #include "cli/options/profile_options.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/options/timing_options.hpp"
@@ -184,22 +184,22 @@ Conform::Conform(CLI::App& program)
                                           "Test the complete two-route scope (about a million scenarios)");
     command_->add_option("--every", every_, "Run only one of every N scenarios")
         ->type_name("N")
-        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""))
+        ->transform(whole_number_between(1, 1'000'000'000))
         ->needs(exhaustive);
     command_->add_option("--jobs", jobs_, "Number of processes to run in parallel (default: 1)")
         ->type_name("N")
-        ->check(CLI::Range(std::size_t{1}, std::size_t{1024}).description(""));
+        ->transform(whole_number_between(1, 1024));
     command_
         ->add_option("--timeout", timeout_, "Seconds to wait for each answer, and for the exit (default: 10)")
         ->check(seconds_up_to(a_day));
     command_->add_option("--repeat", repeat_, "Ask each case N times and count the permitted outcomes")
         ->type_name("N")
-        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000}).description(""));
+        ->transform(whole_number_between(1, 1'000'000));
     command_
         ->add_option("--max-failures", most_failures_,
                      "Stop after N failures (default: no limit, or 100 with --exhaustive)")
         ->type_name("N")
-        ->check(CLI::Range(std::size_t{1}, std::size_t{1'000'000'000}).description(""));
+        ->transform(whole_number_between(1, 1'000'000'000));
     command_->add_option("--shard", shard_, "Run only part K of N")->type_name("K/N");
     auto* known =
         command_
@@ -432,7 +432,7 @@ Expected<conformance::KnownFailures> Conform::known_failures() const {
     if (!writable) return tl::unexpected(writable.error());
     std::error_code ignored;
     if (!std::filesystem::is_regular_file(known_to_update_, ignored)) return conformance::KnownFailures{};
-    return conformance::read_known_failures(known_to_update_);
+    return conformance::read_known_failures(known_to_update_, formats::InvalidBytes::refused);
 }
 
 Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existing) const {

@@ -61,11 +61,11 @@ Error not_a_scenario(std::string_view found) {
 // Text that does not begin as JSON is probably meant for another command, so its syntax error would
 // not help.
 std::optional<Error> advice_for_other_text(std::string const& text) {
-    auto const decoded = formats::decode(text);
-    auto const first = decoded ? decoded->text.find_first_not_of(" \t\n") : std::string::npos;
-    if (first == std::string::npos || decoded->text[first] == '{' || decoded->text[first] == '[')
+    auto const first = text.find_first_not_of(" \t\r\n");
+    if (first == std::string::npos || text[first] == '{' || text[first] == '[' ||
+        formats::zero_byte_error(text))
         return std::nullopt;
-    auto const line = decoded->text.substr(first, decoded->text.find('\n', first) - first);
+    auto const line = text.substr(first, text.find_first_of("\r\n", first) - first);
     return not_a_scenario(fmt::format("text that begins with '{}'", shortened(line, 60)));
 }
 

@@ -7,7 +7,6 @@
 #include <system_error>
 #include <utility>
 
-#include "cli/arguments.hpp"
 #include "cli/interrupts.hpp"
 #include "cli/options/given_options.hpp"
 #include "cli/options/numbers.hpp"

@@ -1,6 +1,7 @@
 #include "cli/options/numbers.hpp"
 
 #include <charconv>
+#include <fmt/format.h>
 #include <system_error>
 #include <utility>
 
@@ -25,6 +26,17 @@ CLI::Option* add_whole_number(CLI::App& command, std::string const& option, std:
         take(number);
     };
     return command.add_option_function<std::string>(option, read, what)->type_name("N");
+}
+
+CLI::Validator whole_number_between(std::uint64_t least, std::uint64_t most) {
+    auto const read = [=](std::string& text) {
+        std::uint64_t number = 0;
+        if (!read_number(text, number) || number < least || number > most)
+            return fmt::format("expected a whole number from {} to {}", least, most);
+        text = std::to_string(number);
+        return std::string();
+    };
+    return {read, ""};
 }
 
 }  // namespace ssbroute::cli

@@ -13,4 +13,7 @@ namespace ssbroute::cli {
 CLI::Option* add_whole_number(CLI::App& command, std::string const& option, std::string const& what,
                               std::function<void(std::uint64_t)> take);
 
+/// A transform for a decimal number. CLI11 itself would read a leading zero as octal.
+CLI::Validator whole_number_between(std::uint64_t least, std::uint64_t most);
+
 }  // namespace ssbroute::cli

@@ -9,6 +9,7 @@
 #include "formats/json/timelines/golden_timeline_json.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
 #include "io/files.hpp"
+#include "io/text_encoding.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -29,6 +30,8 @@ void note_failure(NamedTimeline const& named) {
 
 Expected<std::vector<NamedTimeline>> timelines_in(formats::Source const& source, GroupPart part) {
     using formats::OwnFormat;
+    if (auto error = formats::invalid_bytes_error(source))
+        return tl::unexpected(formats::in_source(source, std::move(*error)));
     auto const parsed = formats::parse_json(source.text);
     // A single line of `cases --timelines` is a JSON document with a timeline.
     auto const other = formats::other_format(

@@ -326,11 +326,13 @@ on_terminal() {
     refused "truncated.json: line 2, column 34: " ssbroute decide truncated.json
 }
 
-@test "UTF-16 is told as such" {
+@test "UTF-16 needs its byte order mark, and other code pages are refused" {
     iconv -f UTF-8 -t UTF-16LE send.json >little.json
     iconv -f UTF-8 -t UTF-16 send.json >marked.json
-    refused "little.json: expected UTF-8, found UTF-16" ssbroute decide little.json
-    refused "marked.json: expected UTF-8, found UTF-16" ssbroute decide marked.json
+    sed 's/OrderParts/Auftr\xE4ge/' send.json >latin.json
+    refused "UTF-16 that does not begin with a byte order mark" ssbroute decide little.json
+    refused "save the file as UTF-8" ssbroute decide latin.json
+    [ "$(ssbroute decide --json - <marked.json)" = "$(ssbroute decide --json - <send.json)" ]
 }
 
 @test "invalid UTF-8 is told by line and column" {

@@ -190,14 +190,14 @@ misused() {
 @test "an option is not taken for the value of the option before it" {
     local conform=(conform --cases group.json --impl "${SSBROUTE@Q} serve")
     local missing='the value is missing before the option'
-    refused "--update-known: $missing --strict;" ssbroute "${conform[@]}" --update-known= --strict
+    refused "--update-known: the value is empty;" ssbroute "${conform[@]}" --update-known= --strict
     refused "--update-known: $missing --strict;" ssbroute "${conform[@]}" --update-known --strict
     [ ! -e ./--strict ]
     refused "--update-known: $missing --profile;" ssbroute "${conform[@]}" --update-known --profile=preferred
     # These have a second error, which only follows from the first.
     refused "--known: $missing --profile;" ssbroute "${conform[@]}" --known --profile preferred
     refused "--jobs: $missing --strict;" ssbroute "${conform[@]}" --jobs --strict
-    refused "--output: $missing --strict;" ssbroute fuzz --impl true --output= --strict
+    refused "--output: $missing --strict;" ssbroute fuzz --impl true --output --strict
     refused "--profile: $missing --json;" ssbroute decide send.json --profile --json
     refused "--report: $missing --help;" ssbroute report merge a.json --report --help
 }
@@ -213,16 +213,23 @@ misused() {
     prints "$sent" ssbroute decide --json -- --json
 }
 
-@test "conform and fuzz warn that they ignore an empty file name" {
-    local option impl=(--impl "${SSBROUTE@Q} serve") warning='warning: the value is empty, so the option is ignored'
-    for option in --profile --known --update-known; do
-        run -0 --separate-stderr ssbroute conform --cases group.json "${impl[@]}" "$option" ''
-        [ "$stderr" = "ssbroute: $option: $warning" ]
+@test "an empty value is refused" {
+    local option impl=(--impl "${SSBROUTE@Q} serve")
+    for option in --profile --known --update-known --filter --jobs; do
+        refused "$option: the value is empty" ssbroute conform --cases group.json "${impl[@]}" "$option" ''
     done
-    run -0 --separate-stderr ssbroute fuzz --cases 1 --seed 1 "${impl[@]}" --profile ''
-    [ "$stderr" = "ssbroute: --profile: $warning" ]
-    run -0 --separate-stderr ssbroute conform --cases group.json "${impl[@]}" --profile preferred
-    [ -z "$stderr" ]
+    refused "--profile: the value is empty" ssbroute decide --profile= send.json send.json
+}
+
+@test "a value is taken as it was typed" {
+    cp send.json '[a,b]'
+    cp send.json 'a='
+    prints "$sent" ssbroute decide --json '[a,b]'
+    prints "$sent" ssbroute decide --json a=
+    refused "unexpected argument '[x]';" ssbroute conform --impl true '[x]'
+    run -0 ssbroute conform --cases group.json --impl "${SSBROUTE@Q} serve" --repeat 010 --report json=-
+    contains '"repeat":10,'
+    refused "expected a whole number" ssbroute conform --impl true --jobs 0x2
 }
 
 @test "help and version are results: standard output that takes no more is told" {

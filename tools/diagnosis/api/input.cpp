@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "diagnosis/api/system_clock.hpp"
+#include "io/text_encoding.hpp"
 
 namespace ssbroute::api {
 namespace {
@@ -42,7 +43,7 @@ formats::ImportOptions read_import_options(formats::ObjectReader& reader) {
         options.scoped_databases = std::move(*databases);
     if (reader.flag("lenient", false)) options.strictness = formats::Strictness::lenient;
     options.option_names = {"the file's server field", "the database option", "the lenient option",
-                            "the alias"};
+                            "the alias", "remove it"};
     return options;
 }
 
@@ -64,7 +65,7 @@ Expected<formats::Import> import_input(Input const& input, formats::ImportOption
         auto const [position, is_new] = positions.try_emplace(file.server, servers.size());
         if (is_new) servers.push_back({file.server, {}});
         servers[position->second].sources.push_back(
-            {.name = file.name, .text = std::string(file.content), .folder = file.folder});
+            formats::decoded({.name = file.name, .text = std::string(file.content), .folder = file.folder}));
     }
     if (servers.front().sources.empty()) servers.erase(servers.begin());
     return formats::import(servers, options);

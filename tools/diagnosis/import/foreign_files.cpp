@@ -18,22 +18,22 @@ namespace {
 using namespace std::string_view_literals;
 
 struct Signature {
-    std::string_view bytes;
+    std::string_view text;
     std::string_view format;
 };
 
+// As decoded: each invalid sequence of bytes is U+FFFD.
 constexpr std::array signatures = {
     Signature{"PK\x03\x04"sv, "a ZIP archive, perhaps an Excel workbook (.xlsx); save the sheet as CSV"sv},
-    Signature{"\xD0\xCF\x11\xE0"sv,
+    Signature{"\uFFFD\uFFFD\x11\u0871"sv,
               "an Excel workbook (.xls) or another Office file; save the sheet as CSV"sv},
     Signature{"%PDF"sv, "a PDF"sv},
-    Signature{"\x1F\x8B"sv, "a gzip archive"sv},
-    Signature{"7z\xBC\xAF"sv, "a 7z archive"sv},
-    Signature{"\x89PNG"sv, "a picture (PNG)"sv},
-    Signature{"\xFF\xD8\xFF"sv, "a picture (JPEG)"sv},
+    Signature{"\x1F\uFFFD"sv, "a gzip archive"sv},
+    Signature{"7z\uFFFD\uFFFD"sv, "a 7z archive"sv},
+    Signature{"\uFFFDPNG"sv, "a picture (PNG)"sv},
+    Signature{"\uFFFD\uFFFD\uFFFD\uFFFD\0\x10JFIF"sv, "a picture (JPEG)"sv},
     Signature{"\177ELF"sv, "an executable program"sv},
-    Signature{"\xCF\xFA\xED\xFE"sv, "an executable program"sv},
-    Signature{"MZ\x90\0"sv, "an executable program"sv},
+    Signature{"MZ\uFFFD\0"sv, "an executable program"sv},
     Signature{"TAPE\0"sv, "a SQL Server backup"sv},
     Signature{"{\\rtf"sv, "an RTF document; save it as plain text"sv},
 };
@@ -105,9 +105,9 @@ std::string describe_markup(std::string_view text) {
 
 }  // namespace
 
-std::optional<std::string> binary_format(std::string_view bytes) {
+std::optional<std::string> binary_format(std::string_view text) {
     for (auto const& [begin, format] : signatures)
-        if (bytes.substr(0, begin.size()) == begin) return std::string(format);
+        if (text.starts_with(begin)) return std::string(format);
     return std::nullopt;
 }
 

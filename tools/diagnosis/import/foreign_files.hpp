@@ -11,7 +11,7 @@
 namespace ssbroute::formats {
 
 /// Identifies a binary format by its signature: `an Excel workbook; save it as CSV`.
-std::optional<std::string> binary_format(std::string_view bytes);
+std::optional<std::string> binary_format(std::string_view text);
 
 /// Whether the first two lines look like rows of a table.
 bool has_rows(std::vector<std::string_view> const& lines);

@@ -55,24 +55,6 @@ TEST(Import, TakesAScriptForWhatIsNothingElse) {
     EXPECT_THAT(said(result), ElementsAre(StartsWith("a.sql:1: note: database 'Sales' is assumed to exist")));
 }
 
-TEST(Import, ReadsScriptsInTheEncodingsOfTheirWorld) {
-    std::string utf_16 = "\xFF\xFE";
-    for (char const* c = one_route; *c != '\0'; ++c) utf_16 += std::string{*c, '\0'};
-    EXPECT_THAT(routes(import_all({{"a.sql", utf_16}}).value()), ElementsAre("(local) Sales: R"));
-    auto const windows_1252 = std::string("USE Sales\nCREATE ROUTE [\xE9] WITH ADDRESS = 'LOCAL'");
-    EXPECT_THAT(routes(import_all({{"a.sql", windows_1252}}).value()), ElementsAre("(local) Sales: \u00E9"));
-    auto const with_mark = "\xEF\xBB\xBF" + std::string(one_route);
-    EXPECT_THAT(routes(import_all({{"a.sql", with_mark}}).value()), ElementsAre("(local) Sales: R"));
-    EXPECT_FALSE(import_all({{"a.sql", std::string("\xFF\xFEU", 3)}}));
-}
-
-TEST(Import, SaysWhereATextIsTakenForWindows1252) {
-    auto const result =
-        import_all({{"a.sql", "USE Sales\nCREATE ROUTE [\xE9] WITH ADDRESS = 'LOCAL'"}}).value();
-    EXPECT_THAT(said(result),
-                testing::Contains(AllOf(StartsWith("a.sql:1: warning: "), HasSubstr("Windows-1252"))));
-}
-
 TEST(Import, SaysWhatItTookItsSourcesFor) {
     auto const queue = R"([{"database_name": "Sales", "to_service_name": "OrderParts"}])";
     auto const result =

@@ -43,6 +43,7 @@ import_tests = executable(
     'import-tests',
     files(
         'emit_tsql_test.cpp',
+        'encodings_test.cpp',
         'files/disk_test.cpp',
         'files/folders_test.cpp',
         'import_json_test.cpp',

@@ -12,6 +12,8 @@ struct OptionNames {
     std::string lenient = "--lenient";
     /// Followed by `HOST=NAME`.
     std::string alias = "--alias";
+    /// An instruction, as in "if it does not matter, ...".
+    std::string exclusion = "leave it out with --exclude";
 };
 
 }  // namespace ssbroute::formats

@@ -54,7 +54,35 @@ std::string with_plain_boxes(std::string_view text) {
     return result;
 }
 
+// The length of the terminal control sequence that begins the text (ECMA-48), or 0.
+std::size_t control_sequence_length(std::string_view text) {
+    if (text.starts_with("\x1B(B")) return 3;  // part of `tput sgr0`
+    if (!text.starts_with("\x1B[")) return 0;
+    auto const last = text.find_first_not_of("0123456789;:?", 2);
+    return last != std::string_view::npos && text[last] >= '@' && text[last] <= '~' ? last + 1 : 0;
+}
+
+void remove_color_codes(std::string& text) {
+    auto to = text.find('\x1B');
+    if (to == std::string::npos) return;
+    for (auto from = to; from < text.size();) {
+        auto const length = control_sequence_length(std::string_view(text).substr(from));
+        from += length;
+        if (length == 0) text[to++] = text[from++];
+    }
+    text.resize(to);
+}
+
 }  // namespace
+
+std::string without_console_codes(std::string text) {
+    // `copy a.csv+b.csv c.csv` ends a file with Ctrl-Z.
+    if (text.ends_with('\x1A')) text.pop_back();
+    remove_color_codes(text);
+    // Excel's "CSV (Macintosh)" ends lines with a carriage return alone.
+    if (text.find('\n') == std::string::npos) std::replace(text.begin(), text.end(), '\r', '\n');
+    return text;
+}
 
 std::string without_quotation(std::string text) {
     if (text.find("\xE2\x94") != std::string::npos || text.find("\xE2\x95") != std::string::npos)

@@ -96,33 +96,32 @@ bool begins_as_script(std::string_view text) {
 }
 
 tl::expected<Recognized, Unrecognized> recognize(Source const& source) {
-    if (source.text.size() + source.unread_bytes > largest_source) return refusal(too_large());
+    if (source.file_size() > largest_source) return refusal(too_large());
     if (ends_without_case(source.name, ".dacpac") || ends_without_case(source.name, ".bacpac"))
         return refusal(
             "a .dacpac or .bacpac cannot be read; give the project's .sqlproj file, or the script from "
             "SqlPackage /Action:Script");
     if (auto const format = binary_format(source.text))
         return refusal(fmt::format("expected a text file, found {}", *format));
-    auto decoded = decode(source.text);
-    if (!decoded) return tl::unexpected(as_damaged(std::move(decoded.error())));
-    auto text = without_quotation(std::move(decoded->text));
-    if (is_blank(text)) return refusal("the file is empty", Unrecognized::Kind::empty);
+    if (auto error = zero_byte_error(source.text)) return tl::unexpected(as_damaged(std::move(*error)));
+    auto text = without_quotation(without_console_codes(source.text));
+    if (is_blank(without_leading_marks(text))) return refusal("the file is empty", Unrecognized::Kind::empty);
     // Exports can be large, so the usual ones are not scanned for another format.
     if (!begins_collection_result(text))
         if (auto other = other_format(text, {OwnFormat::scenario, OwnFormat::instance, OwnFormat::import,
                                              OwnFormat::server_export}))
             return refusal(std::move(other->message), Unrecognized::Kind::unrelated);
 
-    auto const recognized = [&](auto content) {
-        return Recognized{std::move(content), decoded->is_taken_for_windows_1252};
-    };
+    auto const recognized = [](auto content) { return Recognized{std::move(content)}; };
     // A column list, or a string with JSON or XML, can look like a table. Only a script that the user named
     // may be a console session with its results.
     bool const is_script_file = has_script_extension(source.name) && begins_as_script(text);
     auto tables = is_script_file && !source.folder.empty() ? Tables() : tables_in(text);
     if (is_script_file && !has_broker_table(tables)) tables = {};
-    if (tables.has_own_json && trimmed(text).front() == '{')
+    if (tables.has_own_json && trimmed(text).front() == '{') {
+        if (auto error = invalid_bytes_error(source)) return tl::unexpected(as_damaged(std::move(*error)));
         return parse_json(text).map(recognized).map_error(as_damaged);
+    }
     if (tables.end) return refusal(at(tables.end->position, tables.end->message));
     if (!tables.of_views.empty() && tables.changed_at)
         return refusal(at(*tables.changed_at,

@@ -21,8 +21,6 @@ struct ScriptText {
 struct Recognized {
     /// A script, an export, or ssbroute's own JSON: an import, an instance or a scenario.
     std::variant<ScriptText, Tables, Json> content;
-    /// The text is not valid UTF-8, so its encoding was guessed.
-    bool is_taken_for_windows_1252 = false;
 };
 
 struct Unrecognized : Error {

@@ -5,6 +5,8 @@
 #include <string>
 #include <vector>
 
+#include "io/text_encoding.hpp"
+
 namespace ssbroute::formats {
 namespace {
 
@@ -22,7 +24,7 @@ Kind kind_of(std::string text, std::string name = "-") {
 }
 
 std::string refusal_of(std::string text) {
-    auto const recognized = recognize({"-", std::move(text)});
+    auto const recognized = recognize(decoded(Source{"-", std::move(text)}));
     EXPECT_FALSE(recognized);
     return recognized ? "" : recognized.error().message;
 }

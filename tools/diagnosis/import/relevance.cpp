@@ -51,7 +51,7 @@ bool holds_instance(Json const& json) { return json.contains("instance") && has_
 
 }  // namespace
 
-bool mentions_broker_catalog(std::string_view bytes) {
+bool mentions_broker_catalog(std::string_view input) {
     constexpr std::array names = {"service_broker_guid",
                                   "is_broker_enabled",
                                   "remote_service_name",
@@ -70,8 +70,8 @@ bool mentions_broker_catalog(std::string_view bytes) {
                                   R"("sys":{"routes)",
                                   R"("sys":{"service)"};
     // Line breaks can fall inside a name.
-    auto text = ascii::lower(ascii_only(bytes));
-    std::erase_if(text, [](char c) { return c <= ' '; });
+    auto text = ascii::lower(input);
+    std::erase_if(text, [](char c) { return static_cast<unsigned char>(c) <= ' '; });
     // Column headers have many spellings, but RemoteServiceName in JSON or XML is probably a setting.
     bool const ignores_underscores = text.find_first_of("{[<") != 0;
     if (ignores_underscores) std::erase(text, '_');
@@ -81,11 +81,9 @@ bool mentions_broker_catalog(std::string_view bytes) {
     });
 }
 
-bool is_generated_script(std::string_view bytes) {
-    return ascii_only(bytes.substr(0, 4 * sql::signature.size())).starts_with(sql::signature);
-}
+bool is_generated_script(std::string_view text) { return text.starts_with(sql::signature); }
 
-bool is_result_json(std::string_view bytes) {
+bool is_result_json(std::string_view text) {
     constexpr std::array members = {
         "permitted",       "outcome", "example",  "findings", "runs",  "instances_only_in_first",
         "ssbroute_report", "group",   "scenario", "timeline", "start", "history",
@@ -99,7 +97,6 @@ bool is_result_json(std::string_view bytes) {
                                                value.get_ref<std::string const&>()) != members.end();
         return true;
     };
-    auto const text = ascii_only(bytes);
     if (text.starts_with('{') && !begins_collection_result(text))
         std::ignore = Json::parse(text, on_event, false);
     return is_result;

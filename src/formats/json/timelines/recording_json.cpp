@@ -10,6 +10,7 @@
 #include "formats/json/timelines/history_json.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
 #include "io/source.hpp"
+#include "io/text_encoding.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -35,9 +36,12 @@ public:
 
     // Skips whitespace and returns the next character, or `end`.
     int peek() {
-        auto next = stream_.sgetc();
-        while (next == ' ' || next == '\t' || next == '\r' || next == '\n') next = advance();
-        return next;
+        for (auto next = stream_.sgetc();; next = stream_.sgetc()) {
+            if (next == ' ' || next == '\t' || next == '\r' || next == '\n')
+                advance();
+            else if (!take_mark())
+                return next;
+        }
     }
     bool take(char wanted) {
         if (peek() != wanted) return false;
@@ -92,6 +96,14 @@ public:
     static constexpr auto end = std::char_traits<char>::eof();
 
 private:
+    bool take_mark() {
+        std::size_t taken = 0;
+        for (; taken < byte_order_mark.size(); ++taken, stream_.sbumpc())
+            if (stream_.sgetc() != static_cast<unsigned char>(byte_order_mark[taken])) break;
+        if (taken == byte_order_mark.size()) return true;
+        for (; taken > 0; --taken) stream_.sungetc();
+        return false;
+    }
     // Consumes one character and returns the next.
     int advance() {
         bool const ends_line = stream_.sbumpc() == '\n';
@@ -217,12 +229,6 @@ private:
 }  // namespace
 
 Expected<void> read_recording(std::istream& stream, RecordingReader const& reader) {
-    constexpr std::string_view byte_order_mark = "\xEF\xBB\xBF";
-    if (stream.peek() == static_cast<unsigned char>(byte_order_mark.front())) {
-        std::string mark(byte_order_mark.size(), ' ');
-        stream.read(mark.data(), static_cast<std::streamsize>(mark.size()));
-        if (mark != byte_order_mark) return fault("", "expected JSON in UTF-8");
-    }
     return RecordingParser(stream, reader).read();
 }
 

@@ -4,8 +4,10 @@
 #include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <limits>
 #include <utility>
 
+#include "cli/options/numbers.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
 #include "diagnosis/api/findings_json.hpp"
@@ -117,7 +119,8 @@ Lint::Lint(CLI::App& program)
         ->expected(1)
         ->allow_extra_args(false);
     command_->add_option("--soon", soon_days_, "Report routes that expire within this many days (default 7)")
-        ->type_name("DAYS");
+        ->type_name("DAYS")
+        ->transform(whole_number_between(0, std::numeric_limits<std::uint32_t>::max()));
     command_
         ->add_option("--fix", fix_file_, "Write the fixes to FILE as a T-SQL script; - is standard output")
         ->type_name("FILE");

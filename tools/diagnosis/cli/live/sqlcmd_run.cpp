@@ -100,10 +100,11 @@ Expected<std::string> SqlcmdRun::result() {
     bool const has_succeeded = child_.has_succeeded();
     std::string output;
     if (std::error_code ignored; std::filesystem::exists(output_file_, ignored)) {
-        auto file = formats::read_sources({output_file_}, formats::largest_source)
-                        .and_then([](std::vector<formats::Source> read) {
-                            return formats::in_utf_8(std::move(read.front()));
-                        });
+        auto file =
+            formats::read_sources({output_file_}, formats::largest_source, formats::InvalidBytes::replaced)
+                .and_then([](std::vector<formats::Source> read) {
+                    return formats::as_script_text(std::move(read.front()));
+                });
         if (!file) return tl::unexpected(std::move(file.error()));
         output = std::move(file->text);
     }

@@ -7,6 +7,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "cli/options/numbers.hpp"
 #include "cli/text/output.hpp"
 #include "diagnosis/api/system_clock.hpp"
 #include "diagnosis/cli/text/remark_summary.hpp"
@@ -101,7 +102,7 @@ void add_live_options(CLI::App& command, LiveOptions& live) {
         .add_option("--server-timeout", live.timeout_seconds,
                     fmt::format("Time limit for each server (default: {})", live.timeout_seconds))
         ->type_name("SECONDS")
-        ->check(CLI::Range(1, 86'400).description(""))
+        ->transform(whole_number_between(1, 86'400))
         ->needs(server);
     command.add_option("--sqlcmd", live.sqlcmd, "The sqlcmd program (default: found in PATH)")
         ->type_name("PATH")

@@ -21,7 +21,7 @@ constexpr auto failure_note =
 
 // Skips leading comments, so that the JSON reader can report them.
 bool starts_with_json_object(std::string_view text) {
-    text = trim_start(text, " \t\r\n\xEF\xBB\xBF");
+    text = trim_start(text);
     while (text.starts_with("/*") || text.starts_with("//") || text.starts_with("--") ||
            text.starts_with('#')) {
         std::string_view const closing = text.starts_with("/*") ? "*/" : "\n";

@@ -119,10 +119,9 @@ Long TCP://parts.example:4022" ]
     mkdir scripts
     echo ':r part.sql' >scripts/all.sql
     echo 'USE Sales' >scripts/part.sql
-    printf 'USE Caf\xE9\n' >part.sql
+    echo 'USE Café' | iconv -f UTF-8 -t UTF-16 >part.sql
     imported scripts/all.sql
     [[ $stderr == *"part.sql is read, as sqlcmd does, and not scripts/part.sql"* ]]
-    [[ $stderr == *"is read as Windows-1252"* ]]
     [ "$(routes_of Café)" = "AutoCreatedLocal LOCAL" ]
 }
 

@@ -60,16 +60,46 @@ migrations() {
 
 @test "unrelated files do not fail lint, even with --fail-on warning" {
     migrations
-    ln -s nowhere deploy/gone.sql
-    truncate -s 1G deploy/trace.out deploy/dump.sql
+    truncate -s 1G deploy/trace.out
+    printf '\x01\x00\x93\x02' >deploy/blob.sql
     echo 'USE $(Other)' >deploy/other.sql
     ssbroute lint --format json deploy >deploy/findings.json
     ssbroute import deploy >saved.json 2>/dev/null
     mv saved.json deploy
     run -0 ssbroute lint --fail-on warning deploy
-    contains "no findings" "findings.json, trace.out" "could not be read: dump.sql, gone.sql" "ssbroute: saved.json"
+    contains "no findings" "blob.sql, findings.json, trace.out" "ssbroute: saved.json"
     [[ $output != *other.sql* ]]
-    refused "deploy/dump.sql: larger than the limit of 32 MB" ssbroute lint deploy/dump.sql
+}
+
+@test "a script in a folder that cannot be read is an error until it is excluded" {
+    migrations
+    ln -s nowhere deploy/gone.sql
+    truncate -s 1G deploy/dump.sql
+    refused "deploy/dump.sql: larger than the limit of 32 MB" ssbroute lint deploy
+    refused "leave it out with --exclude" ssbroute lint deploy --exclude dump.sql
+    run -0 ssbroute lint deploy --exclude dump.sql --exclude gone.sql
+}
+
+@test "a file that :r cannot read, or a comparison in another code page, puts the answer in doubt" {
+    cat >setup.sql <<'SQL'
+CREATE DATABASE Yard
+GO
+USE Yard
+CREATE QUEUE Q
+CREATE SERVICE Gate ON QUEUE Q
+CREATE SERVICE Crane ON QUEUE Q ([DEFAULT])
+DECLARE @h uniqueidentifier
+BEGIN DIALOG @h FROM SERVICE Gate TO SERVICE 'Crane' WITH ENCRYPTION = OFF
+SQL
+    run -0 ssbroute where --json setup.sql
+    contains '"verdict":"arrives"'
+    local later
+    for later in ':r missing.sql' "USE Yard IF N'\xCA' <> N'\xCB' DROP SERVICE Crane" \
+        "USE Yard IF N'\xCA' NOT LIKE N'\xCB' DROP SERVICE Crane"; do
+        printf '%b\n' "$later" >later.sql
+        run -0 ssbroute where --json setup.sql later.sql
+        [[ $output == *'"verdict":'* && $output != *'"verdict":"arrives"'* && $output != *'"verdict":"blocked"'* ]]
+    done
 }
 
 @test "a fix script in an input folder is skipped, unless it is named explicitly" {

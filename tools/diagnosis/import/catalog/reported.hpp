@@ -8,6 +8,7 @@
 
 #include "diagnosis/model/place.hpp"
 #include "diagnosis/model/severity.hpp"
+#include "io/text_encoding.hpp"
 
 namespace ssbroute::formats {
 
@@ -59,6 +60,11 @@ struct Reported {
 inline Reported omission(Place place, Severity severity, std::string message) {
     return {
         .place = std::move(place), .severity = severity, .message = std::move(message), .is_omission = true};
+}
+
+/// The remark on a name or on code that decoding has damaged. It makes run_script refuse the script.
+inline Reported undecodable(Place place) {
+    return omission(std::move(place), Severity::warning, std::string(not_utf_8));
 }
 
 }  // namespace ssbroute::formats

@@ -6,6 +6,7 @@
 #include <string_view>
 
 #include "diagnosis/import/exports/table.hpp"
+#include "io/text_encoding.hpp"
 #include "text/trim.hpp"
 
 namespace ssbroute::formats {
@@ -74,7 +75,7 @@ public:
         std::size_t before = 0;
     };
 
-    explicit TextLines(std::string_view text) : text_(text), end_(end_of_line(0)) {}
+    explicit TextLines(std::string_view text) : text_(text), end_(end_of_line(0)) { go_to({}); }
 
     [[nodiscard]] bool at_end() const { return here_.offset >= text_.size(); }
     [[nodiscard]] TextLine here() const {
@@ -87,6 +88,9 @@ public:
         here_ = place;
         // The rest of a line ends where the line does.
         if (place.offset > end_.feed) end_ = end_of_line(place.offset);
+        // A joined file begins here.
+        auto const rest = place.before == 0 ? here().text : trim_start(here().text);
+        if (rest.starts_with(byte_order_mark)) here_.offset = end_.text - without_leading_marks(rest).size();
     }
     /// From the next line on that is not blank.
     [[nodiscard]] TextLines behind() const {

@@ -33,6 +33,12 @@ public:
         return byte;
     }
 
+    /// For JSON, in which a byte order mark outside a string is white space.
+    void skip_marks() {
+        while (!is_in_quotes_ && !at_end() && text_.substr(at_).starts_with(byte_order_mark))
+            at_ += byte_order_mark.size();
+    }
+
     /// The position of the last byte taken.
     [[nodiscard]] Position last() const { return last_; }
     [[nodiscard]] std::size_t offset() const { return at_; }
@@ -85,6 +91,7 @@ public:
     char operator*() const { return text_->peek(); }
     UnbrokenIterator& operator++() {
         text_->take();
+        text_->skip_marks();
         return *this;
     }
     UnbrokenIterator operator++(int) {

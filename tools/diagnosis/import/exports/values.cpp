@@ -7,6 +7,7 @@
 #include "diagnosis/import/exports/text_lines.hpp"
 #include "diagnosis/import/exports/times.hpp"
 #include "formats/json/json_text.hpp"
+#include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
 #include "text/phrases.hpp"
 #include "text/utf_8.hpp"
@@ -140,6 +141,12 @@ bool RowValues::has_only_its_database() const {
 
 std::optional<Fault> RowValues::fault_of_row() const {
     if (missing_) return fault(*missing_, "the row ends before this column");
+    // The server translates a status, so it can be in any code page.
+    for (std::size_t i = 0; i < cells_.size(); ++i)
+        if (auto const column = static_cast<Column>(i); column != Column::transmission_status &&
+                                                        cells_[i] != nullptr &&
+                                                        has_lost_characters(cells_[i]->text))
+            return fault(column, not_utf_8);
     for (auto const column :
          {Column::server_name, Column::from_service_name, Column::service_broker_guid, Column::database_name,
           Column::name, Column::remote_service_name, Column::broker_instance, Column::address,

@@ -119,10 +119,11 @@ Expected<Source> read_included_file(std::string const& path, std::string const& 
     if (!fs::is_regular_file(source.name, ignored))
         return tl::unexpected(Error{source.name, "cannot open the file"});
     // read_sources would treat `-` as standard input.
-    auto sources = read_sources({source.name == "-" ? "./-" : source.name}, largest_source);
+    auto sources =
+        read_sources({source.name == "-" ? "./-" : source.name}, largest_source, InvalidBytes::replaced);
     if (!sources) return tl::unexpected(std::move(sources.error()));
     source.text = std::move(sources->front().text);
-    return in_utf_8(std::move(source));
+    return as_script_text(std::move(source));
 }
 
 Expected<std::vector<std::string>> find_matching_files(std::string const& pattern) {
@@ -136,7 +137,7 @@ std::string InputReader::first_name(std::string const& path) {
 }
 
 Expected<Source> InputReader::read_one(std::string const& path) {
-    auto sources = read_sources({path}, largest_source);
+    auto sources = read_sources({path}, largest_source, InvalidBytes::replaced);
     if (!sources) return tl::unexpected(std::move(sources.error()));
     sources->front().name = first_name(path);
     return std::move(sources->front());
@@ -147,7 +148,7 @@ Source InputReader::read_in_folder(std::string const& path, std::string const& f
         return {.name = path, .text = "", .folder = folder, .read_error = "cannot read the folder"};
     auto source = has_input_extension(path) ? read_beginning(path, screened_bytes) : Source{path, ""};
     source.folder = folder;
-    if (skip_unread(source) || source.text.size() + source.unread_bytes > largest_source) return source;
+    if (skip_unread(source) || source.file_size() > largest_source) return source;
     if (source.unread_bytes == 0) {
         record_input(path);
         source.name = first_name(path);

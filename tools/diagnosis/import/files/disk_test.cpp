@@ -77,7 +77,7 @@ TEST_F(IncludedFiles, AFileThatIncludesItselfEnds) {
     EXPECT_THAT(said(import_file("main.sql")), Contains(HasSubstr("error:")));
 }
 
-TEST(InputFolder, SkipsAnUnreadableSubfolderWithAWarning) {
+TEST(InputFolder, RefusesAnUnreadableSubfolder) {
     namespace fs = std::filesystem;
     test::TemporaryDirectory directory;
     directory.write("open/a.sql", "USE Sales CREATE ROUTE A WITH ADDRESS = 'LOCAL'");
@@ -93,9 +93,10 @@ TEST(InputFolder, SkipsAnUnreadableSubfolderWithAWarning) {
     ASSERT_EQ(seteuid(user), 0);
     fs::permissions(root / "closed", fs::perms::owner_all);
 
-    auto const result = import({{"", sources.value()}}, test::import_options()).value();
-    EXPECT_THAT(made_routes(result), ElementsAre("A"));
-    EXPECT_THAT(said(result), Contains(HasSubstr("could not be read: closed")));
+    auto const result = import({{"", sources.value()}}, test::import_options());
+    ASSERT_FALSE(result);
+    EXPECT_THAT(result.error().where, HasSubstr("closed"));
+    EXPECT_THAT(result.error().message, HasSubstr("--exclude"));
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
+#include "diagnosis/import/quotation.hpp"
 #include "io/text_encoding.hpp"
 
 namespace ssbroute::formats {
@@ -35,7 +36,7 @@ Source const* FileSet::find(std::string const& path) const {
 
 Expected<Source> FileSet::read(std::string const& path) const {
     auto const* given = find(path);
-    return given == nullptr ? options_.read_included(path, "") : in_utf_8(*given);
+    return given == nullptr ? options_.read_included(path, "") : as_script_text(*given);
 }
 
 Source const* FileSet::substitute_for(std::string const& path) const {
@@ -50,12 +51,12 @@ Expected<Source> FileSet::included(std::string const& path, std::string const& i
     auto on_disk = options_.read_included(path, including);
     if (on_disk) return on_disk;
     for (auto const& candidate : {path, paths::beside(including, path)})
-        if (auto const* given = find(candidate)) return in_utf_8(*given);
+        if (auto const* given = find(candidate)) return as_script_text(*given);
     auto const* substitute = substitute_for(path);
     if (substitute == nullptr || substitute->name == including) return on_disk;
     auto given = *substitute;
     given.remarks.push_back(path + " was not found; reading " + given.name + " instead");
-    return in_utf_8(std::move(given));
+    return as_script_text(std::move(given));
 }
 
 ReadIncluded FileSet::as_sqlcmd() const {
@@ -85,12 +86,11 @@ Expected<std::vector<std::string>> FileSet::matching(std::string const& pattern)
     return files;
 }
 
-Expected<Source> in_utf_8(Source source) {
-    if (source.text.size() > largest_source) return tl::unexpected(Error{source.name, too_large()});
-    auto decoded = decode(source.text);
-    if (!decoded) return tl::unexpected(in_source(source, std::move(decoded.error())));
-    if (decoded->is_taken_for_windows_1252) source.remarks.emplace_back(taken_for_windows_1252);
-    source.text = std::move(decoded->text);
+Expected<Source> as_script_text(Source source) {
+    if (source.file_size() > largest_source) return tl::unexpected(Error{source.name, too_large()});
+    if (auto error = zero_byte_error(source.text))
+        return tl::unexpected(in_source(source, std::move(*error)));
+    source.text = without_console_codes(std::move(source.text));
     return source;
 }
 

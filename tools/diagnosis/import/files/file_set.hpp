@@ -39,8 +39,8 @@ private:
     std::map<std::string, Source const*, std::less<>> by_ending_;
 };
 
-/// The source in UTF-8, with a remark if its encoding had to be guessed.
-Expected<Source> in_utf_8(Source source);
+/// Checks a file that is read without being recognized, and removes its console codes.
+Expected<Source> as_script_text(Source source);
 
 /// Every file that a script in UTF-8 includes with `:r`, directly or not.
 std::vector<std::string> included_by(Source const& script, ScriptVariables& variables,

@@ -20,7 +20,7 @@ struct Skipped {
     enum class Kind : std::uint8_t {
         routine,  ///< needs no warning, like a duplicate or a member of a project
         unrelated,
-        unreadable,
+        unreadable,  ///< it may matter, so the input is refused
         generated,
     };
 
@@ -56,7 +56,7 @@ private:
     std::optional<bool> has_export_;
 };
 
-/// Skips a file in a folder if its content is unrelated. A damaged export is not skipped.
+/// Skips a file in a folder if its content is unrelated. A damaged script or export is `unreadable`.
 std::optional<Skipped> skip_recognized(Source const& source,
                                        tl::expected<Recognized, Unrecognized> const& recognized,
                                        Neighbors& neighbors);

@@ -140,7 +140,7 @@ private:
 
 Expected<Project> load_project(Source const& source, FileSet const& files, ScriptVariables const& variables) {
     auto const file =
-        in_utf_8(source).and_then([&](Source const& text) { return read_project_file(text, files); });
+        as_script_text(source).and_then([&](Source const& text) { return read_project_file(text, files); });
     if (!file) return tl::unexpected(file.error());
     return ProjectLoader(source, files).load(*file, variables);
 }

@@ -104,6 +104,7 @@ private:
 
     void run(Source const& script) {
         auto read = run_script(script, start_, servers_, variables_);
+        if (read.refusal && !result_.refusal) result_.refusal = in_source(script, std::move(*read.refusal));
         result_.concerns_routing |= read.concerns_routing;
         result_.is_setup |= read.is_setup;
         if (read.concerns_routing)

@@ -17,7 +17,6 @@
 #include "diagnosis/import/sets/default_database.hpp"
 #include "diagnosis/import/sets/moved_scripts.hpp"
 #include "diagnosis/model/fix_script.hpp"
-#include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
@@ -96,6 +95,7 @@ public:
                     return tl::unexpected(in_source(*input.source, std::move(*fault)));
         find_included_scripts();
         skip_members();
+        if (auto fault = unreadable_file()) return tl::unexpected(std::move(*fault));
         if (auto fault = require_input()) return tl::unexpected(std::move(*fault));
         report_unpublished();
         return std::move(inputs_);
@@ -195,17 +195,18 @@ private:
         auto skipped = skip_unread(source);
         auto const excluded =
             skipped && skipped->kind == Skipped::Kind::generated ? std::nullopt : excluded_by_project(source);
-        if (skipped || (excluded && has_script_extension(source.name))) {
-            input.content = excluded ? *excluded : *skipped;
+        // A project decides on its scripts, but not on exports and subfolders.
+        auto const skip = [&] {
+            bool const is_unreadable = skipped && skipped->kind == Skipped::Kind::unreadable;
+            input.content =
+                excluded && (!is_unreadable || has_script_extension(source.name)) ? *excluded : *skipped;
             return std::nullopt;
-        }
+        };
+        if (skipped || (excluded && has_script_extension(source.name))) return skip();
         auto recognized = recognize(source);
         skipped = skip_recognized(source, recognized, neighbors_);
         bool const is_export = !recognized || std::holds_alternative<Tables>(recognized->content);
-        if (skipped || (excluded && !is_export)) {
-            input.content = excluded ? *excluded : *skipped;
-            return std::nullopt;
-        }
+        if (skipped || (excluded && !is_export)) return skip();
         if (recognized) return accept(input, std::move(*recognized));
         if (recognized.error().kind != Unrecognized::Kind::empty || !has_script_extension(source.name) ||
             inputs_.size() == 1)
@@ -215,13 +216,10 @@ private:
     }
 
     std::optional<Error> accept(InputFile& input, Recognized recognized) {
-        auto const& source = *input.source;
         auto* script = std::get_if<ScriptText>(&recognized.content);
         input.is_unrelated = input.is_unrelated && script != nullptr && !has_broker_statement(script->text) &&
                              !is_generated_script(script->text);
         input.is_fix = script != nullptr && sql::is_fix_script(script->text);
-        if (recognized.is_taken_for_windows_1252 && !input.is_unrelated)
-            reported_.push_back({{source.name}, Severity::warning, std::string(taken_for_windows_1252)});
         if (auto const* tables = std::get_if<Tables>(&recognized.content))
             return parse_export(input, *tables);
         if (script != nullptr && inputs_.size() > 1 && is_collection_query(script->text))
@@ -244,6 +242,16 @@ private:
         auto const& read =
             input.content.emplace<Export>(read_export(name, tables, database, options_.option_names));
         return unreadable_row(read.reported, options_.strictness, options_.option_names);
+    }
+
+    [[nodiscard]] std::optional<Error> unreadable_file() const {
+        for (auto const& input : inputs_)
+            if (auto const* skipped = std::get_if<Skipped>(&input.content);
+                skipped != nullptr && skipped->kind == Skipped::Kind::unreadable)
+                return Error{input.source->name,
+                             fmt::format("{} (if it does not matter, {})", skipped->reason,
+                                         options_.option_names.exclusion)};
+        return std::nullopt;
     }
 
     [[nodiscard]] std::optional<Error> require_input() const {

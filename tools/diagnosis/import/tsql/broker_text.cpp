@@ -14,9 +14,9 @@ bool is_word_character(char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c
 
 // The lowercase words outside comments, each surrounded by single spaces. Strings are included, because they
 // may be dynamic SQL.
-std::string words_of_code(std::string_view bytes) {
-    auto const ascii_text = ascii_only(bytes);
-    std::string_view const text = ascii_text;
+std::string words_of_code(std::string_view script) {
+    auto const without_zeros = without_zero_bytes(script);
+    std::string_view const text = without_zeros;
     std::string words = " ";
     bool is_in_string = false;
     auto const comments_end = text.rfind("*/") + 1;  // an unterminated comment must not hide statements
@@ -70,25 +70,28 @@ bool has_broker_words(std::string_view words) {
 
 }  // namespace
 
-std::string ascii_only(std::string_view bytes) {
-    std::string text(bytes);
-    std::erase_if(text, [](char c) { return c == '\0' || static_cast<unsigned char>(c) >= 0x80U; });
+std::string without_zero_bytes(std::string_view script) {
+    std::string text(script);
+    std::erase(text, '\0');
     return text;
 }
 
-bool has_broker_statement(std::string_view bytes) { return has_broker_words(words_of_code(bytes)); }
+bool has_broker_statement(std::string_view script) { return has_broker_words(words_of_code(script)); }
 
-bool mentions_broker(std::string_view bytes) {
+bool mentions_broker(std::string_view script) {
     constexpr std::array phrases = {"sys routes",        "sys services",    "sys service_queues",
                                     "create master key", "set trustworthy", "service_broker_endpoints",
                                     "service_broker"};
-    auto const words = words_of_code(bytes);
+    auto const words = words_of_code(script);
     return has_broker_words(words) ||
            std::any_of(phrases.begin(), phrases.end(), [&](auto one) { return contains_words(words, one); });
 }
 
-bool has_phrase(std::string_view bytes, std::string_view words) {
-    return contains_words(words_of_code(bytes), words);
+bool has_phrase(std::string_view script, std::string_view words) { return has_any_phrase(script, {words}); }
+
+bool has_any_phrase(std::string_view script, std::initializer_list<std::string_view> phrases) {
+    auto const words = words_of_code(script);
+    return std::any_of(phrases.begin(), phrases.end(), [&](auto one) { return contains_words(words, one); });
 }
 
 std::vector<std::string> created_queues_and_contracts(std::string_view script) {

@@ -1,24 +1,26 @@
-// Searches T-SQL for words without parsing it. The functions accept any encoding, and truncated files.
+// Searches T-SQL for words without parsing it. The functions accept damaged and truncated files.
 #pragma once
 
+#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace ssbroute::formats {
 
-/// Dropping the other bytes reduces UTF-16, byte order marks and every code page to ASCII.
-std::string ascii_only(std::string_view bytes);
+/// Shows the keywords of a script that is refused for its zero bytes, so that it is not skipped as unrelated.
+std::string without_zero_bytes(std::string_view script);
 
 /// Whether a statement outside comments defines a Service Broker object or option, or begins a dialog.
-bool has_broker_statement(std::string_view bytes);
+bool has_broker_statement(std::string_view script);
 
 /// Whether these words, in lower case and with single spaces, occur outside comments.
-bool has_phrase(std::string_view bytes, std::string_view words);
+bool has_phrase(std::string_view script, std::string_view words);
+bool has_any_phrase(std::string_view script, std::initializer_list<std::string_view> phrases);
 
 /// Like has_broker_statement, but also counts the views of broker objects and the settings that dialogs need.
 /// Only such text can raise a doubt about a database or object that it does not name.
-bool mentions_broker(std::string_view bytes);
+bool mentions_broker(std::string_view script);
 
 /// The lowercase names of the queues and contracts that a script in UTF-8 creates, apart from dynamic SQL.
 std::vector<std::string> created_queues_and_contracts(std::string_view script);

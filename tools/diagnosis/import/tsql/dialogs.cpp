@@ -68,6 +68,10 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
         return report_unknown("the broker GUID " + shortened(shown(target.broker_instance->text)),
                               target.broker_instance->place, context);
 
+    if (has_lost_characters(service.text + broker.text + (from_service ? from_service->text() : "") +
+                            dialog.contract.value_or("")))
+        return remarks_.add(undecodable(context.place));
+
     bool const is_current = ascii::equal_without_case(broker.text, "CURRENT DATABASE");
     if (context.database == unnamed_database && (is_current || origin == unnamed_database))
         for (auto& complaint : require_database(server, context.database))

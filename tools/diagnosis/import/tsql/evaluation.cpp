@@ -111,6 +111,7 @@ Truth equal(Value const& a, Value const& b, Case letters) {
     using Kind = Value::Kind;
     if (a.kind == Kind::not_known || b.kind == Kind::not_known) return Truth::not_known;
     if (a.kind == Kind::null || b.kind == Kind::null) return Truth::null;
+    if (has_lost_characters(a.text) || has_lost_characters(b.text)) return Truth::not_known;
     // A stand-in is not empty, and is not the name of a system database.
     if (has_stand_in(a.text) != has_stand_in(b.text))
         return a.text.empty() || b.text.empty() || is_system_database(a.text) || is_system_database(b.text)
@@ -178,7 +179,8 @@ Truth passes_all(std::vector<Wanted> const& wanted, QueriedView view, CellOf con
 std::optional<std::string> wanted_name(std::vector<Wanted> const& wanted, std::string_view column = "name") {
     for (auto const& one : wanted) {
         bool const is_name = one.column == column && one.comparison == Comparison::Operator::equal;
-        if (is_name && one.values.size() == 1 && one.values.front().kind == Value::Kind::text)
+        if (is_name && one.values.size() == 1 && one.values.front().kind == Value::Kind::text &&
+            !has_lost_characters(one.values.front().text))
             return std::string(without_trailing_spaces(one.values.front().text));
     }
     return std::nullopt;
@@ -518,7 +520,7 @@ Value Evaluation::replaced(std::vector<Operand> const& arguments) {
     auto const pattern = value(arguments[1]);
     auto const replacement = value(arguments[2]);
     if (original.kind == Value::Kind::null || replacement.kind == Value::Kind::null) return null_value();
-    if (pattern.kind != Value::Kind::text) return {};
+    if (pattern.kind != Value::Kind::text || has_lost_characters(pattern.text)) return {};
     bool const may_match_identifier =
         pattern.text.find_first_not_of("0123456789abcdefABCDEF-") == std::string::npos;
     if (may_match_identifier && has_stand_in_identifier(original.text)) return {};
@@ -730,6 +732,7 @@ Truth Evaluation::compare(ComparisonOfValues const& comparison) {
         return is_ordered(left, comparison.comparison, right);
     if (has_stand_in(left.text) || has_stand_in(right.text) || right.text.find('[') != std::string::npos)
         return Truth::not_known;
+    if (has_lost_characters(left.text) || has_lost_characters(right.text)) return Truth::not_known;
     if (!work_.take(left.text.size() * (right.text.size() + 1))) return Truth::not_known;
     auto const truth = known(is_like(ascii::lower(left.text), ascii::lower(right.text)));
     return comparison.comparison == Operator::like ? truth : negated(truth);

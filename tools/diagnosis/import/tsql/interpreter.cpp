@@ -935,6 +935,8 @@ ScriptResult run_script(Source const& source, ScriptStart const& start, Servers&
     auto script = read_script(source, variables, [&](std::string const& path, std::string const& including) {
         auto included = start.read_included(path, including);
         if (included) classify(*included);
+        // A file that cannot be read may have any statement.
+        has_mention = has_mention || !included;
         return included;
     });
     if (has_mention) servers.broker_files().insert(files.begin(), files.end());
@@ -942,6 +944,11 @@ ScriptResult run_script(Source const& source, ScriptStart const& start, Servers&
     for (auto const& step : script.steps)
         if (auto const* batch = std::get_if<Batch>(&step)) bytes += batch->text().size();
     auto result = Interpreter(start, servers, bytes).run(source.name, std::move(script));
+    auto const damage = std::find_if(result.reported.begin(), result.reported.end(),
+                                     [](Reported const& one) { return one.message == not_utf_8; });
+    if (damage != result.reported.end())
+        result.refusal = Error{damage->place.file == source.name ? "" : damage->place.file,
+                               fmt::format("line {}: {}", damage->place.line, not_utf_8)};
     if (!has_statement) excuse(result.reported, start);
     // One of our own scripts may have every statement commented out.
     result.concerns_routing |= source.text.starts_with(sql::signature);

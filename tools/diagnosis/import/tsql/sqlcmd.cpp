@@ -92,6 +92,7 @@ private:
         file().changeset_start = script_.steps.size();
         std::string_view text = source.text;
         while (!text.empty() && !has_left_ && script_.elements() <= most_elements) {
+            if (within_ == Within::code) text = without_leading_marks(text);
             auto const end = text.find('\n');
             auto const line = text.substr(0, end == std::string_view::npos ? text.size() : end + 1);
             text.remove_prefix(line.size());
@@ -114,6 +115,13 @@ private:
         if (file().changelog.doubt()) script_.reported.back().certainty = Certainty::assumed;
     }
 
+    // Characters that decoding lost are harmless only in a comment, a string or a quoted name.
+    void require_intact(std::string_view code) {
+        if (has_left_ || !has_lost_characters(code)) return;
+        script_.reported.push_back(undecodable(here()));
+        has_left_ = true;
+    }
+
     void read_line(std::string_view line) {
         if (within_ == Within::code) {
             auto const without_end = line.substr(0, line.find('\n'));
@@ -123,6 +131,7 @@ private:
                 return execute(*command);
             }
             if (auto const prose = tsql::leading_prose(without_end); !prose.empty()) {
+                require_intact(prose);
                 report(Severity::note, fmt::format("skipped as prose: {}", tsql::excerpt(prose)));
                 file().position = behind(file().position, prose);
                 line.remove_prefix(prose.size());
@@ -212,6 +221,7 @@ private:
 
     void execute(SqlcmdLine const& line) {
         using enum SqlcmdLine::Command;
+        require_intact(line.word + line.variable);
         switch (line.command) {
             case go: return go_on(line.times);
             case malformed_go:
@@ -279,6 +289,7 @@ private:
     // The argument stays as it is written if its value is unknown.
     std::string expanded_argument(std::string const& written) {
         auto text = replaced(written);
+        require_intact(text);
         if (!has_unknown_text(text)) return text;
         report(Severity::warning, "this command uses a variable that sqlcmd sets; give its value with -v");
         return written;
@@ -355,7 +366,7 @@ private:
     // The characters that end a run of others, by what they are within.
     [[nodiscard]] std::string_view interesting() const {
         switch (within_) {
-            case Within::code: return "'\"[-/$<\\\xE2";
+            case Within::code: return "'\"[-/$<\\\xE2\xEF";
             case Within::comment: return "*/";
             case Within::string: return "'$<";
             case Within::bracketed_name: return "]$<";
@@ -379,6 +390,8 @@ private:
         // The delimiter that was looked for; doubled, it stands for itself.
         bool const is_doubled = rest.size() > 1 && rest[1] == rest[0];
         if (!is_doubled) within_ = Within::code;
+        // In a double-byte code page, the first `]` can be the second byte of a character.
+        if (is_doubled && rest[0] == ']' && position_ >= 3) require_intact(line_.substr(position_ - 3, 3));
         position_ += is_doubled ? std::size_t{2} : std::size_t{1};
     }
 
@@ -402,6 +415,7 @@ private:
         auto const reference = rest.substr(0, name->size() + 3);
         take();
         if (auto const* const value = value_of(*name)) {
+            if (within_ == Within::code) require_intact(*value);
             used_in_batch_[std::string(*name)].emplace_back(batch_.count_pieces(), *value);
             bool const is_nested = value->starts_with(nested_value);
             if (is_nested) batch_.unknown_value = "a SQLCMD variable whose value refers to another";
@@ -439,6 +453,7 @@ private:
             return;
         }
         has_code_ = true;
+        require_intact(rest.substr(0, 3));
         if (two == "\\_") refuse("\\_ is a Markdown escape; remove the backslash");
         if (is_curly_quote(rest)) {
             refuse("a curly quote is not valid in T-SQL; replace it with a straight quote (')");

@@ -19,7 +19,7 @@ std::optional<std::string_view> beginning(std::string_view text) {
 
 namespace line {
 
-struct blank : one<' ', '\t', '\r'> {};
+struct blank : sor<one<' ', '\t', '\r'>, pegtl::utf8::bom> {};
 struct blanks : star<blank> {};
 struct comment : sor<line_comment, seq<pegtl::string<'/', '*'>, pegtl::until<pegtl::string<'*', '/'>>>> {};
 struct end : seq<blanks, opt<comment>, blanks, eof> {};

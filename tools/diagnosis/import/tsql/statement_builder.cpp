@@ -262,9 +262,22 @@ private:
         statements.push_back({source_.place(node), std::move(what)});
     }
 
+    // Names that lost characters in decoding cannot be told apart.
+    std::string intact(Node const& node, std::string name) {
+        if (has_lost_characters(name)) {
+            count(elements_of_a_statement);
+            findings_.push_back({.offset = node.begin,
+                                 .severity = Severity::warning,
+                                 .message = std::string(not_utf_8),
+                                 .is_omission = true});
+        }
+        return name;
+    }
+
     // A name that the server takes.
     Name name(Node const& node) {
         auto result = source_.name(node);
+        intact(node, result.text);
         if (result.text.empty()) fail(node, "a name cannot be empty");
         if (SourceText::length(result.text) > sysname_length)
             fail(node, fmt::format("message 103: the name that begins with '{}' is longer than {} characters",
@@ -366,7 +379,7 @@ private:
             if (option.kind == Kind::lifetime)
                 definition.lifetime = whole_number(value);
             else
-                text_of(definition, option.kind) = source_.string(value);
+                text_of(definition, option.kind) = intact(value, source_.string(value));
         }
         return definition;
     }
@@ -457,17 +470,23 @@ private:
         return {schema ? schema->text : "", parts.back()->text};
     }
 
+    QueueName queue_name(Node const& node) {
+        auto queue = schema_and_name(node);
+        intact(node, queue.schema + queue.name);
+        return queue;
+    }
+
     void add_create_service(Node const& node, Statements& statements) {
         put(node, statements,
             CreateService{name_in(node), contracts(node, Kind::contract),
-                          schema_and_name(*children(node).find(Kind::qualified_name))});
+                          queue_name(*children(node).find(Kind::qualified_name))});
     }
 
     void add_alter_service(Node const& node, Statements& statements) {
         AlterService statement{name_in(node), contracts(node, Kind::contract),
                                contracts(node, Kind::dropped_contract)};
         if (auto const* const new_queue = children(node).find(Kind::qualified_name))
-            statement.queue = schema_and_name(*new_queue);
+            statement.queue = queue_name(*new_queue);
         put(node, statements, std::move(statement));
     }
 
@@ -513,14 +532,14 @@ private:
         if (node.kind == Kind::create_queue) is_enabled = is_enabled.value_or(true);
         auto const& full_name = children(node).front();
         put(node, statements,
-            Setting{Setting::Queue{schema_and_name(full_name), is_enabled, node.kind == Kind::create_queue},
+            Setting{Setting::Queue{queue_name(full_name), is_enabled, node.kind == Kind::create_queue},
                     database_in(source_.qualified_name(full_name))});
     }
 
     void add_binding(Node const& node, Statements& statements) {
         Setting::Binding binding{name_in(node).text, std::nullopt};
         if (auto const* const service = children(node).find(Kind::string))
-            binding.service = source_.string(*service);
+            binding.service = intact(*service, source_.string(*service));
         put(node, statements, Setting{std::move(binding)});
     }
 
@@ -583,6 +602,7 @@ private:
         for (auto const& child : children(node)) {
             if (child.kind != Kind::qualified_name) continue;
             auto [schema, object] = schema_and_name(child);
+            if (node.kind == Kind::drop_event_notification) intact(child, object);
             if (schema.empty())
                 schema = node.kind == Kind::drop_module ? "dbo" : schema_of_notification(node);
             put(node, statements,
@@ -841,6 +861,8 @@ private:
             auto const parts = schema_and_name(*full_name);
             module.schema = parts.schema.empty() ? "dbo" : parts.schema;
             module.name = parts.name;
+            if (has_lost_characters(parts.schema + parts.name) && mentions_broker(source_.text(node)))
+                intact(*full_name, parts.schema + parts.name);
             Tokens const head(source_.text().substr(node.begin, full_name->begin - node.begin));
             if (head.is(head.size() - 1, {"PROC", "PROCEDURE"}))
                 module.procedure = {
