@@ -1,6 +1,7 @@
 #include "cli/commands/rules.hpp"
 
 #include <algorithm>
+#include <cctype>
 #include <fmt/format.h>
 #include <functional>
 #include <map>
@@ -59,9 +60,21 @@ std::vector<CatalogueEntry> rules_readings_and_conflicts() {
     return entries;
 }
 
-std::string catalog_text() {
+// Whether a word of the entry starts with `word`, ignoring case, so that `expire` also finds "expired".
+bool mentions(CatalogueEntry const& entry, std::string_view word) {
+    auto const text = ascii::lower(fmt::format(" {} {} {}", entry.id, entry.text, entry.details));
+    auto const wanted = ascii::lower(word);
+    for (auto at = text.find(wanted, 1); at != std::string::npos; at = text.find(wanted, at + 1))
+        if (std::isalnum(static_cast<unsigned char>(text[at - 1])) == 0) return true;
+    return false;
+}
+
+// The entries that mention the word, under their headings. An empty word selects all entries.
+std::string catalog_text(std::string_view word) {
     std::string text;
-    for (auto const& section : catalog_sections()) {
+    for (auto& section : catalog_sections()) {
+        std::erase_if(section.entries, [&](CatalogueEntry const& one) { return !mentions(one, word); });
+        if (section.entries.empty()) continue;
         text += fmt::format("{}{}:\n", text.empty() ? "" : "\n", section.heading);
         for (auto const& entry : section.entries)
             text += fmt::format("{}  {}\n", styled(fmt::format("{:<12}", entry.id), Style::bold), entry.text);
@@ -188,9 +201,6 @@ bool is_convention(std::string const& typed) {
 }
 
 Error unknown_id(std::string const& typed, std::vector<CatalogueEntry> const& entries) {
-    if (is_convention(typed))
-        return {typed,
-                "this is a convention, which makes a case optional; see \"Conventions\" in spec/routing.md"};
     std::vector<std::string> ids;
     ids.reserve(entries.size());
     for (auto const& entry : entries) ids.push_back(entry.id);
@@ -207,7 +217,8 @@ Rules::Rules(CLI::App& program, std::vector<CatalogueEntry> (*findings)())
                                       "List the rules, readings and documentation conflicts, or show one")),
       findings_(findings) {
     auto* entry = command_->add_option(
-        "ID", id_, "The id of a rule, reading, conflict or finding, such as MATCH-2, expiry-instant or C-1");
+        "ID", id_,
+        "The id of a rule, reading, conflict or finding, such as MATCH-2, or a word to search for");
     command_->add_flag("--all", all_, "List every golden case of the rule or reading, instead of a sample")
         ->needs(entry);
     command_->add_flag("--impact", impact_, "Group the readings by what their other answer would change")
@@ -217,7 +228,7 @@ Rules::Rules(CLI::App& program, std::vector<CatalogueEntry> (*findings)())
 ExitStatus Rules::run() const {
     Output output;
     if (id_.empty() && !impact_) {
-        output.write(catalog_text());
+        output.write(catalog_text(""));
         return output.finish();
     }
     auto entries = rules_readings_and_conflicts();
@@ -233,8 +244,13 @@ ExitStatus Rules::run() const {
     auto const entry = std::find_if(entries.begin(), entries.end(), [&](CatalogueEntry const& one) {
         return ascii::equal_without_case(one.id, id_);
     });
-    if (entry == entries.end()) return complain(unknown_id(id_, entries));
-    output.write(text_of(*entry, all_));
+    if (entry == entries.end() && is_convention(id_))
+        return complain(Error{
+            id_,
+            "this is a convention, which makes a case optional; see \"Conventions\" in spec/routing.md"});
+    auto const text = entry == entries.end() ? catalog_text(id_) : text_of(*entry, all_);
+    if (text.empty()) return complain(unknown_id(id_, entries));
+    output.write(text);
     return output.finish();
 }
 

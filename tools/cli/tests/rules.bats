@@ -126,9 +126,24 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
 
 @test "an unknown id is refused" {
     local id
-    for id in MATCH-8 MATCH MATCH-22 match-2x x; do
+    for id in MATCH-8 MATCH-22 match-2x zebra; do
         refused "$id: unknown id; " ssbroute rules "$id"
     done
+}
+
+@test "a word that is no id lists the rules, readings and errata that mention it" {
+    run -0 ssbroute rules expired
+    contains $'\nEXPIRY-1 ' $'\nexpiry-instant ' $'\nC-'
+    [[ $output != *$'\nCHOOSE-3 '* && $output != *'Readings over time:'$'\n\n'* ]]
+    prints "$output" ssbroute rules EXPIRED
+}
+
+@test "a search matches the start of a word, also in the explanation of an entry" {
+    run -0 ssbroute rules mirror
+    contains $'\nCHOOSE-1 '
+    refused "irror: unknown id" ssbroute rules irror
+    run -0 ssbroute rules 'network address'
+    contains $'\nCHOOSE-0 '
 }
 
 @test "a mistyped id suggests the right one" {
