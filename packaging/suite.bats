@@ -39,7 +39,7 @@ harness() {
     [[ $output != *'not ok'* ]]
 }
 
-@test "wrong, incomplete and absent answers do not pass, and another reading does" {
+@test "wrong, incomplete and absent answers do not pass, and another answer to an open reading does" {
     unpack
     grep -v '^{"id":"derived/' decisions.jsonl >golden.jsonl
     harness 1 golden.jsonl ../router/router.py --deviate names-without-case
@@ -49,7 +49,8 @@ harness() {
     harness 1 invalid.jsonl ../always.py '{"outcome": {"outcome": "drop"}}'
     harness 1 invalid.jsonl ../always.py '{"error": "no"}'
     harness 1 timelines.jsonl ../router/router.py
-    harness 0 golden.jsonl ../router/router.py --reading forwarding-inactive=delay
+    harness 1 golden.jsonl ../router/router.py --reading forwarding-inactive=delay
+    harness 0 golden.jsonl ../router/router.py --reading route-identifier=not-carried
     [[ $output == *' contested' ]]
 }
 

@@ -5,12 +5,12 @@ load conform
 
 harness() { python3 "$root/packaging/suite/harness.py" "$@"; }
 
-# same_counts IMPLEMENTATION: both judges pass it on cases.jsonl, and find the same number of contested cases.
+# same_counts IMPLEMENTATION [OPTION...]: both judges pass it on cases.jsonl, and find the same number of contested cases.
 same_counts() {
-    run -0 harness cases.jsonl sh -c "$1"
+    run -0 harness "${@:2}" cases.jsonl sh -c "$1"
     [[ $output =~ \ ([0-9]+\ conforms,\ [0-9]+\ contested)$ ]]
     local counts=${BASH_REMATCH[1]}
-    run -0 conform --cases cases.jsonl --impl "$1"
+    run -0 conform --cases cases.jsonl --impl "$1" "${@:2}"
     shows " $counts"
 }
 
@@ -23,7 +23,45 @@ same_counts() {
     "$SSBROUTE" cases --no-derived >cases.jsonl
     same_counts "$router --answer permitted --reading route-identifier=not-carried"
     same_counts "$router --reading route-identifier=not-carried"
-    same_counts "$router --answer permitted --reading identified-database-without-service=deliver --reading absent-service-outgoing=drop"
+    echo '{"readings": {"absent-service-outgoing": "drop"}}' >profile.json
+    same_counts "$router --answer permitted --reading identified-database-without-service=deliver --reading absent-service-outgoing=drop" --profile profile.json
+}
+
+@test "the harness requires each answer of the default profile, unless a profile declares the other" {
+    "$SSBROUTE" cases --no-derived >cases.jsonl
+    python3 - "$root" >other-answers <<'PYTHON'
+import json, runpy, sys
+default = json.load(open(f"{sys.argv[1]}/spec/profiles/default.json"))["readings"]
+assert runpy.run_path(f"{sys.argv[1]}/packaging/suite/harness.py")["DEFAULT_PROFILE"] == default
+answers = json.load(open(f"{sys.argv[1]}/spec/schema/profile.schema.json"))["$defs"]["any_readings"]["properties"]
+for reading in default:
+    print(reading, answers[reading]["enum"][1])
+PYTHON
+    local reading answer form
+    while read -r reading answer; do
+        echo "{\"readings\": {\"$reading\": \"$answer\"}}" >profile.json
+        for form in '' '--answer permitted'; do
+            run -1 harness cases.jsonl sh -c "$router $form --reading $reading=$answer"
+            grep -qF -- "pass --profile a file with $(<profile.json)" <<<"$output"
+            run -0 harness --profile profile.json cases.jsonl sh -c "$router $form --reading $reading=$answer"
+        done
+    done <other-answers
+}
+
+@test "an unsupported case fails the harness, unless it is optional or the run is not strict" {
+    "$SSBROUTE" cases --no-derived --filter 'readings/identifier-only-route/*' | grep -m1 '"optional"' >optional.jsonl
+    "$SSBROUTE" cases --no-derived --filter 'examples/2-*' | head -n 2 >required.jsonl
+    head -n 1 required.jsonl | cat - optional.jsonl >mixed.jsonl
+    local declines declines_second
+    declines=$(always '{"unsupported": "not yet"}')
+    declines_second=$(alternating 2 "$router" "$declines")
+    run -1 harness required.jsonl sh -c "$declines_second"
+    shows 'got .*not yet'
+    shows '1 conforms, 1 unsupported'
+    run -0 harness --no-strict required.jsonl sh -c "$declines_second"
+    run -1 harness --no-strict required.jsonl sh -c "$declines"
+    run -0 harness mixed.jsonl sh -c "$declines_second"
+    run -1 harness --optional mixed.jsonl sh -c "$declines_second"
 }
 
 @test "a set that mixes two readings fails both judges" {
@@ -38,7 +76,7 @@ same_counts() {
 
 @test "both judges accept a byte order mark and CRLF" {
     "$SSBROUTE" cases --no-derived --filter 'readings/*' >cases.jsonl
-    same_counts "printf '\\357\\273\\277'; $router --reading forwarding-inactive=delay | sed -u 's/\$/\\r/'"
+    same_counts "printf '\\357\\273\\277'; $router --reading route-identifier=not-carried | sed -u 's/\$/\\r/'"
 }
 
 @test "a crash on an optional case fails neither judge" {
@@ -58,6 +96,9 @@ same_counts() {
     "$SSBROUTE" cases --no-derived --filter 'examples/1-*' >cases.jsonl
     run -1 harness missing.jsonl cat
     shows '^harness.py: .*missing.jsonl'
+    echo '[]' >profile.json
+    run -2 harness --profile profile.json cases.jsonl cat
+    shows 'profile.json has no object named readings'
     run -1 harness cases.jsonl ./missing-adapter
     shows '^harness.py: .*missing-adapter'
     run -1 harness cases.jsonl cat

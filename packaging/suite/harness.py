@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
-"""Runs decisions or invalid scenarios against an adapter: harness.py [--optional] FILE.jsonl COMMAND [ARGUMENT...]"""
+"""Runs decisions or invalid scenarios against an adapter."""
+import argparse
 import collections
 import json
 import re
@@ -20,6 +21,15 @@ OUTCOMES: dict[str, tuple[Json, Json]] = {
     "drop": ({}, {}),
 }
 OUTCOME_MEMBERS = {"outcome", "database", "address", "mirror_address", "route_requested", "readings"}
+# The answers that Microsoft's text settles, as in profiles/default.json.
+DEFAULT_PROFILE = {
+    "expired-route-existing-conversation": "ignored",
+    "absent-service-outgoing": "delay",
+    "absent-service-incoming": "drop",
+    "no-match-incoming": "delay",
+    "dynamic-routing-order": "before-last-resort",
+    "forwarding-inactive": "drop",
+}
 
 
 def require(condition: bool, problem: str) -> None:
@@ -95,8 +105,15 @@ def is_tolerated(case: Json, reply: Json) -> bool:
                for one in case.get("tolerated", []))
 
 
-def verdict(case: Json, reply: Json, requires_optional: bool) -> str:
-    if not requires_optional and is_tolerated(case, reply):
+def contradicted(case: Json, reply: Json, profile: Json) -> Json:
+    """The readings behind the reply's contested outcomes that the profile answers differently."""
+    given = comparable(outcomes_of(reply))
+    return {reading: answer for one in case.get("contested", []) if comparable([one]) <= given
+            for reading, answer in one["readings"].items() if profile.get(reading, answer) != answer}
+
+
+def verdict(case: Json, reply: Json, options: argparse.Namespace) -> str:
+    if not options.optional and is_tolerated(case, reply):
         return "differs"
     if "unsupported" in reply:
         return "unsupported"
@@ -108,7 +125,7 @@ def verdict(case: Json, reply: Json, requires_optional: bool) -> str:
         conforms, is_contested = answer <= comparable(case["permitted"]), answer <= comparable(case["contested"])
     else:
         conforms, is_contested = answer == comparable(case["permitted"]), answer in map(comparable, case.get("contested_sets", []))
-    return "conforms" if conforms else "contested" if is_contested else "fails"
+    return "conforms" if conforms else "contested" if is_contested and not contradicted(case, reply, options.profile) else "fails"
 
 
 def ask(adapter: "subprocess.Popen[str]", request: str) -> str:
@@ -137,11 +154,11 @@ def shake_hands(adapter: "subprocess.Popen[str]") -> None:
         sys.exit(f"invalid reply to the handshake: {problem}\n    got {line!a}")
 
 
-def run(cases: list[Json], command: tuple[str, ...], requires_optional: bool) -> Iterator[tuple[Json, str, str]]:
+def run(cases: list[Json], options: argparse.Namespace) -> Iterator[tuple[Json, str, Json]]:
     """Yields each case, its verdict and the reply. After an invalid reply, the adapter is restarted."""
     remaining = collections.deque(enumerate(cases, 1))
     while remaining:
-        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as adapter:
+        with subprocess.Popen([options.command, *options.arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as adapter:
             shake_hands(adapter)
             while remaining:
                 number, case = remaining.popleft()
@@ -152,34 +169,60 @@ def run(cases: list[Json], command: tuple[str, ...], requires_optional: bool) ->
                     line = ask(adapter, f'{{"id": {number}, "scenario": {scenario}}}')
                     reply = read_answer(line, number)
                 except ValueError as problem:
-                    yield case, "invalid", f"an invalid reply: {problem}: {line.strip()!a}"
+                    yield case, "invalid", {"problem": f"{problem}: {line.strip()!a}"}
                     break
-                yield case, verdict(case, reply, requires_optional), json.dumps(reply)
+                yield case, verdict(case, reply, options), reply
 
 
-def main(path: str, *command: str, requires_optional: bool) -> int:
-    with open(path, encoding="utf-8") as lines:
+def print_failure(case: Json, reply: Json, profile: Json) -> None:
+    expected = case.get("permitted", "an outcome" if case.get("control") else "an error")
+    print(f"fails {case['id']}\n    expected {json.dumps(expected)}\n    got {json.dumps(reply)}")
+    if readings := contradicted(case, reply, profile):
+        print(f"    to declare this answer, pass --profile a file with {json.dumps({'readings': readings})}; see spec/readings.md")
+
+
+def main(options: argparse.Namespace) -> int:
+    with open(options.cases, encoding="utf-8") as lines:
         cases = [json.loads(line) for line in lines]
     if any("timeline" in case for case in cases):
         sys.exit("this harness cannot judge timelines; see README.md")
     counts: collections.Counter[str] = collections.Counter()
-    for case, result, reply in run(cases, command, requires_optional):
-        if result in ("fails", "invalid") and case.get("optional") and not requires_optional:
+    has_failure = False
+    for case, result, reply in run(cases, options):
+        is_required = options.optional or not case.get("optional")
+        if result in ("fails", "invalid") and not is_required:
             result = "differs"
         if result == "invalid":
-            sys.exit(f"stopped at {case['id']} after {reply}")
+            sys.exit(f"stopped at {case['id']} after an invalid reply: {reply['problem']}")
         counts[result] += 1
-        if result == "fails":
-            expected = case.get("permitted", "an outcome" if case.get("control") else "an error")
-            print(f"fails {case['id']}\n    expected {json.dumps(expected)}\n    got {reply}")
+        if result == "fails" or (result == "unsupported" and options.strict and is_required):
+            has_failure = True
+            print_failure(case, reply, options.profile)
     print(f"{len(cases)} cases:", ", ".join(f"{count} {result}" for result, count in sorted(counts.items())))
-    return 1 if counts["fails"] or not counts["conforms"] else 0
+    return 1 if has_failure or not counts["conforms"] else 0
+
+
+def read_profile(path: str) -> Json:
+    with open(path, encoding="utf-8-sig") as text:
+        profile = json.load(text)
+    if not isinstance(profile, dict) or not isinstance(profile.get("readings"), dict):
+        raise argparse.ArgumentTypeError(f"{path} has no object named readings")
+    return DEFAULT_PROFILE | dict(profile["readings"])
+
+
+def parse_options() -> argparse.Namespace:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("--optional", action="store_true", help="require the optional cases, and tolerate no reply")
+    parser.add_argument("--no-strict", dest="strict", action="store_false", help="let unsupported cases pass")
+    parser.add_argument("--profile", type=read_profile, default=DEFAULT_PROFILE, help="a JSON file with the router's answers to readings")
+    parser.add_argument("cases", help="decisions.jsonl or invalid.jsonl")
+    parser.add_argument("command", help="the adapter")
+    parser.add_argument("arguments", nargs=argparse.REMAINDER, help="the adapter's arguments")
+    return parser.parse_args()
 
 
 if __name__ == "__main__":
-    has_flag = sys.argv[1:2] == ["--optional"]
-    arguments = sys.argv[2:] if has_flag else sys.argv[1:]
     try:
-        sys.exit(main(*arguments, requires_optional=has_flag) if len(arguments) > 1 else __doc__)
+        sys.exit(main(parse_options()))
     except OSError as error:
         sys.exit(f"harness.py: {error}")
