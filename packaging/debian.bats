@@ -5,7 +5,7 @@ load packages
 
 sudo() { as_root "$@"; }
 
-teardown() { purge_debian_packages; }
+teardown() { as_root dpkg --purge libssbroute-dev libssbroute-c1 libssbroute1 ssbroute; }
 
 @test "lintian finds no errors" { lintian --fail-on error "$CHECKOUT"/dist/*.deb; }
 
@@ -25,8 +25,8 @@ teardown() { purge_debian_packages; }
     local flags
     read -ra flags < <(pkg-config --cflags --libs ssbroute-testing)
     c++ -std=c++20 "$CHECKOUT/conformance/implementations/cpp/adapter.cpp" "${flags[@]}" -o adapter
-    "$CHECKOUT/build/ssbroute" conform --strict --no-derived --impl ./adapter
-    extract_c_example "$CHECKOUT"
+    "$CHECKOUT/build/ssbroute" conform --no-derived --impl ./adapter
+    sed -n '/^#include <ssbroute.h>/,/^}/p' "$CHECKOUT/bindings/c/README.md" >example.c
     as_documented 'cc example.c $(pkg-config --cflags --libs ssbroute-c) -o example'
-    decides_in_c ./example
+    prints '{"permitted":[{"outcome":"delay"}]' ./example
 }

@@ -12,9 +12,6 @@ as_root() {
     if [ "$(id -u)" -eq 0 ]; then "$@"; else command sudo "$@"; fi
 }
 
-# purge_debian_packages [PACKAGE...]: purges the packages of this version, and any others that are named.
-purge_debian_packages() { as_root dpkg --purge libssbroute-dev libssbroute-c1 libssbroute1 ssbroute "$@"; }
-
 # documented TEXT: asserts that the README, the installation page or a library page contains the text.
 documented() {
     grep -qF -- "$1" "$CHECKOUT"/{README,docs/installation,docs/library,bindings/c/README}.md || { echo "not documented: $1"; return 1; }
@@ -59,12 +56,6 @@ conforms() {
 
 # decides PROGRAM: asserts that the program prints the output of docs/library/decide_one.cpp.
 decides() { prints 'send to TCP://host2.Adventure-Works.com:4022/' "$@"; }
-
-# extract_c_example CHECKOUT: saves the program in that checkout's bindings/c/README.md as example.c.
-extract_c_example() { sed -n '/^#include <ssbroute.h>/,/^}/p' "$1/bindings/c/README.md" >example.c; }
-
-# decides_in_c PROGRAM: asserts that the program prints the output of example.c.
-decides_in_c() { prints '{"permitted":[{"outcome":"delay"}]' "$@"; }
 
 has_manual() {
     local page

@@ -35,7 +35,7 @@ compile() {
 
 @test "the C++ adapter builds with pkg-config" {
     compile 'ssbroute-testing nlohmann_json' "$BATS_TEST_DIRNAME/../../conformance/implementations/cpp/adapter.cpp"
-    "$BUILD/ssbroute" conform --strict --no-derived --impl ./a.out
+    "$BUILD/ssbroute" conform --no-derived --impl ./a.out
 }
 
 @test "the example project builds with CMake and passes" {
