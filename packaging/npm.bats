@@ -13,7 +13,8 @@ load packages
     run_isolated npx --no-install ssbroute import sales.sql
     [ "$status" -eq 0 ]
     [[ $output == *'"OrderPartsRoute"'* ]]
-    echo '-- mine' >fix.sql
+    run_isolated npx --no-install ssbroute where --fix fix.sql sales.sql
+    echo '-- mine' >>fix.sql
     run_isolated npx --no-install ssbroute where --fix fix.sql sales.sql
     grep -q 'ALTER ROUTE' fix.sql
     grep -q mine fix.sql.bak

@@ -5,17 +5,17 @@ load conform
 
 harness() { python3 "$root/packaging/suite/harness.py" "$@"; }
 
-# same_counts IMPLEMENTATION [OPTION...]: both judges pass it on cases.jsonl, and find the same number of contested cases.
+# same_counts IMPLEMENTATION: both judges pass it on cases.jsonl, and find the same number of contested cases.
 same_counts() {
-    run -0 harness "${@:2}" cases.jsonl sh -c "$1"
+    run -0 harness cases.jsonl sh -c "$1"
     [[ $output =~ \ ([0-9]+\ conforms,\ [0-9]+\ contested)$ ]]
     local counts=${BASH_REMATCH[1]}
-    run -0 conform --cases cases.jsonl --impl "$1" "${@:2}"
+    run -0 conform --cases cases.jsonl --impl "$1"
     shows " $counts"
 }
 
 @test "both judges give the same verdict to each valid and invalid reply" {
-    "$SSBROUTE" cases --no-derived --filter 'readings/absent-service-incoming/*' | grep -m1 '"permitted":\[{"outcome":"drop"}\]' >case.jsonl
+    "$SSBROUTE" cases --no-derived --filter readings/pending-route-request/incoming-request-pending-forwarding-off >case.jsonl
     python3 "$here/compare_judges.py" "$SSBROUTE" case.jsonl
 }
 
@@ -23,8 +23,7 @@ same_counts() {
     "$SSBROUTE" cases --no-derived >cases.jsonl
     same_counts "$router --answer permitted --reading route-identifier=not-carried"
     same_counts "$router --reading route-identifier=not-carried"
-    echo '{"readings": {"absent-service-outgoing": "drop"}}' >profile.json
-    same_counts "$router --answer permitted --reading identified-database-without-service=deliver --reading absent-service-outgoing=drop" --profile profile.json
+    same_counts "$router --answer permitted --reading identified-database-without-service=deliver --reading only-route=taken"
 }
 
 @test "the harness requires each answer of the default profile, unless a profile declares the other" {
@@ -48,20 +47,35 @@ PYTHON
     done <other-answers
 }
 
+@test "the harness accepts the other answer to each open reading" {
+    "$SSBROUTE" cases --no-derived >cases.jsonl
+    python3 - "$root" cases.jsonl >other-answers <<'PYTHON'
+import json, sys
+default = json.load(open(f"{sys.argv[1]}/spec/profiles/default.json"))["readings"]
+contested = [one["readings"] for line in open(sys.argv[2], encoding="utf-8") for one in json.loads(line)["contested"]]
+print(*sorted({f"{reading}={answer}" for one in contested for reading, answer in one.items() if reading not in default}), sep="\n")
+PYTHON
+    grep -qx pending-request-for=any-service other-answers
+    local answer
+    while read -r answer; do
+        run -0 harness --optional cases.jsonl "$SSBROUTE" serve --reading "$answer"
+    done <other-answers
+}
+
 @test "an unsupported case fails the harness, unless it is optional or the run is not strict" {
     "$SSBROUTE" cases --no-derived --filter 'readings/identifier-only-route/*' | grep -m1 '"optional"' >optional.jsonl
     "$SSBROUTE" cases --no-derived --filter 'examples/2-*' | head -n 2 >required.jsonl
-    head -n 1 required.jsonl | cat - optional.jsonl >mixed.jsonl
-    local declines declines_second
+    head -n 1 required.jsonl | cat optional.jsonl - >mixed.jsonl
+    local declines declines_first
     declines=$(always '{"unsupported": "not yet"}')
-    declines_second=$(alternating 2 "$router" "$declines")
-    run -1 harness required.jsonl sh -c "$declines_second"
+    declines_first=$(alternating 2 "$router" "$declines")
+    run -1 harness required.jsonl sh -c "$declines_first"
     shows 'got .*not yet'
     shows '1 conforms, 1 unsupported'
-    run -0 harness --no-strict required.jsonl sh -c "$declines_second"
+    run -0 harness --no-strict required.jsonl sh -c "$declines_first"
     run -1 harness --no-strict required.jsonl sh -c "$declines"
-    run -0 harness mixed.jsonl sh -c "$declines_second"
-    run -1 harness --optional mixed.jsonl sh -c "$declines_second"
+    run -0 harness mixed.jsonl sh -c "$declines_first"
+    run -1 harness --optional mixed.jsonl sh -c "$declines_first"
 }
 
 @test "a set that mixes two readings fails both judges" {

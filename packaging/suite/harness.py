@@ -105,10 +105,19 @@ def is_tolerated(case: Json, reply: Json) -> bool:
                for one in case.get("tolerated", []))
 
 
+def has_other_explanation(case: Json, profile: Json) -> bool:
+    """A contested outcome names only one set of readings. In these cases, answers that the profile allows can give it too:
+    those to the readings on pending requests and on invalid routes, and a declared answer to forwarding-inactive."""
+    instance = case["scenario"]["instance"]
+    delays_forwarding = profile["forwarding-inactive"] == "delay" and not instance.get("is_message_forwarding_enabled")
+    return bool(instance.get("pending_route_requests") or case.get("optional") or delays_forwarding)
+
+
 def contradicted(case: Json, reply: Json, profile: Json) -> Json:
     """The readings behind the reply's contested outcomes that the profile answers differently."""
     given = comparable(outcomes_of(reply))
-    return {reading: answer for one in case.get("contested", []) if comparable([one]) <= given
+    return {reading: answer for one in case.get("contested", [])
+            if comparable([one]) <= given and not has_other_explanation(case, profile)
             for reading, answer in one["readings"].items() if profile.get(reading, answer) != answer}
 
 
@@ -156,9 +165,10 @@ def shake_hands(adapter: "subprocess.Popen[str]") -> None:
 
 def run(cases: list[Json], options: argparse.Namespace) -> Iterator[tuple[Json, str, Json]]:
     """Yields each case, its verdict and the reply. After an invalid reply, the adapter is restarted."""
+    command = [options.command, *options.arguments]
     remaining = collections.deque(enumerate(cases, 1))
     while remaining:
-        with subprocess.Popen([options.command, *options.arguments], stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as adapter:
+        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as adapter:
             shake_hands(adapter)
             while remaining:
                 number, case = remaining.popleft()
