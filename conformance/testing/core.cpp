@@ -4,6 +4,7 @@
 #include <string>
 #include <variant>
 
+#include "conformance/deduplication/probe.hpp"
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/generation/padded_scenario.hpp"
 #include "conformance/testing/judging.hpp"
@@ -83,20 +84,8 @@ std::vector<std::string> golden_case_ids(OptionalCases optional) {
     std::vector<std::string> ids;
     for (auto const& golden : golden_decisions())
         if (is_selected(golden, optional)) ids.push_back(golden.id);
+    ids.insert(ids.end(), deduplication::case_ids().begin(), deduplication::case_ids().end());
     return ids;
-}
-
-std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnderTest const& router,
-                                         Profile const& profile, OptionalCases optional) {
-    std::vector<CaseVerdict> results;
-    for (auto const& one : selected_family(case_id, optional)) {
-        auto const judgement = judge_decision(one, response_of(router, one.scenario, one.id),
-                                              declared(profile), conventions(optional));
-        bool const failed = is_failure(judgement.verdict);
-        results.push_back({one.id, std::string(id(judgement.verdict)), failed,
-                           failed ? one.id + ": " + explanation_of(one, judgement, profile) : ""});
-    }
-    return results;
 }
 
 testing_detail::ShrinkableScenario testing_detail::random_scenario(std::uint64_t seed,

@@ -1,5 +1,5 @@
-// One test of SSBROUTE_CONFORMANCE_SUITE. It is judged like a run of `conform` that selects one golden
-// decision and its derived cases, so it needs no other test, and can run in its own process.
+// Runs the cases of one test: a golden decision with its derived cases, or deduplication cases. They are
+// judged like a filtered run of `conform`, so a test needs no other test, and can run in its own process.
 #include <algorithm>
 #include <cstddef>
 #include <fmt/format.h>
@@ -9,10 +9,12 @@
 #include <variant>
 #include <vector>
 
+#include "conformance/deduplication/probe.hpp"
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/edition.hpp"
 #include "conformance/testing/judging.hpp"
 #include "conformance/verdicts/decision_verdict.hpp"
+#include "conformance/verdicts/generated_case.hpp"
 #include "conformance/verdicts/ratchet.hpp"
 #include "conformance/verdicts/sampling_plan.hpp"
 #include "text/phrases.hpp"
@@ -26,7 +28,9 @@ using testing_detail::TestSubject;
 
 CaseIds decision_ids(bool with_derived) {
     auto const ids = built_in_decision_ids(with_derived);
-    return {ids.begin(), ids.end()};
+    CaseIds all(ids.begin(), ids.end());
+    all.insert(deduplication::case_ids().begin(), deduplication::case_ids().end());
+    return all;
 }
 
 bool names_built_in_case(KnownFailure const& line) {
@@ -38,26 +42,25 @@ bool names_built_in_case(KnownFailure const& line) {
     return line.names_any(all);
 }
 
-// The replies to a golden decision and its derived cases.
+// The replies to the cases of one test.
 class FamilyRun {
 public:
-    FamilyRun(std::string const& case_id, TestSubject const& subject)
+    /// `ids` has one golden decision, or any deduplication cases.
+    FamilyRun(std::vector<std::string> const& ids, TestSubject const& subject)
         : subject_(subject),
-          cases_(selected_family(case_id, subject.options.optional)),
-          replies_(cases_.size()),
+          has_shapes_(deduplication::is_case(ids.front())),
           status_{Suite::decisions, subject.options.strict,
                   subject.options.optional == OptionalCases::included, true} {
-        status_.was_stricter = [this](std::size_t place, std::size_t edition) {
-            return was_stricter(edition, cases_[place].scenario);
-        };
-        // Optional cases are either left out or required, so none is marked.
-        for (auto const& one : cases_) status_.cases.push_back({one.id});
-        for (std::size_t place = 0; place < cases_.size(); ++place) ask({place, true});
+        if (has_shapes_)
+            measure_shapes(ids);
+        else
+            ask_family(ids.front());
     }
     FamilyRun(FamilyRun const&) = delete;
     FamilyRun& operator=(FamilyRun const&) = delete;
 
     void repeat_listed_cases(ListedVerdicts const& listed) {
+        if (has_shapes_) return;  // a shape has sent hundreds of requests already
         SamplingPlan plan(Sampled::listed_cases, listed);
         while (auto const round = plan.next_round(status_))
             for (auto const& request : round->requests) ask(request);
@@ -70,13 +73,13 @@ public:
                explanation_of(cases_[place], replies_[place].worst, subject_.options.profile);
     }
 
-    /// Describes the first exception that was tolerated. Empty if there is none.
-    [[nodiscard]] std::string tolerated_exception() const {
+    [[nodiscard]] std::vector<std::string> notes() const {
+        if (!warning_.empty()) return {"in the shape two-identifiers, " + warning_};
         for (std::size_t place = 0; place < cases_.size(); ++place)
             if (auto const& one = status_.cases[place]; one.is_tolerated() && one.has_error)
-                return fmt::format("the router threw an exception on {}: {}", one.id,
-                                   replies_[place].worst.explanation);
-        return "";
+                return {fmt::format("the router threw an exception on {}: {}", one.id,
+                                    replies_[place].worst.explanation)};
+        return {};
     }
 
 private:
@@ -84,6 +87,31 @@ private:
         std::vector<Response> distinct;
         Judgement worst{Verdict::conforms, ""};
     };
+
+    void ask_family(std::string const& case_id) {
+        cases_ = selected_family(case_id, subject_.options.optional);
+        replies_.resize(cases_.size());
+        // Optional cases are either left out or required, so none is marked.
+        for (auto const& one : cases_) status_.cases.push_back({one.id});
+        for (std::size_t place = 0; place < cases_.size(); ++place) ask({place, true});
+    }
+
+    void measure_shapes(std::vector<std::string> const& ids) {
+        auto const ask_router = [&](Scenario const& scenario, std::string const& /*json*/) {
+            return response_of(subject_.router, scenario, "");
+        };
+        for (auto const& case_id : ids) {
+            // Only a set of outcomes has no result, and a router cannot return one.
+            auto shape = deduplication::measure(case_id, ask_router).value();
+            cases_.emplace_back(generated_case(shape.scenario)).id = case_id;
+            replies_.push_back({{}, std::move(shape.judgement)});
+        }
+        for (std::size_t place = 0; place < cases_.size(); ++place)
+            status_.cases.push_back({cases_[place].id, replies_[place].worst.verdict});
+        // This shape is no case, so it runs with the last one.
+        if (ids.back() == deduplication::case_ids().back())
+            warning_ = deduplication::identifier_warning(ask_router);
+    }
 
     void ask(SampleRequest request) {
         auto const& golden = cases_[request.place];
@@ -105,9 +133,11 @@ private:
     }
 
     TestSubject const& subject_;
+    bool has_shapes_;
     std::vector<formats::GoldenCase> cases_;
     std::vector<Replies> replies_;
     RunStatus status_;
+    std::string warning_;
 };
 
 // One bug usually fails many derived cases, so only the first failure is explained.
@@ -116,7 +146,7 @@ std::string failure_text(FamilyRun const& run, ListComparison const& comparison)
     std::string text;
     std::size_t failed = 0;
     for (std::size_t place = 0; place < cases.size(); ++place)
-        if (fails_unless_known(cases[place].verdict, comparison.is_strict, true) &&
+        if (fails_unless_known(cases[place].verdict, run.status().is_strict, true) &&
             !comparison.is_known[place] && ++failed == 1)
             text = run.explain(place);
     if (failed > 0) text += fmt::format("\nFailed cases in this test: {} of {}\n", failed, cases.size());
@@ -129,16 +159,19 @@ TestResult result_of(FamilyRun const& run, ListComparison const& comparison) {
     auto const& cases = run.status().cases;
     TestResult result{failure_text(run, comparison)};
     for (std::size_t place = 0; place < cases.size(); ++place) {
-        if (cases[place].verdict == Verdict::unsupported) ++result.declined;
+        bool const is_declined = cases[place].verdict == Verdict::unsupported;
+        if (is_declined) ++result.declined;
+        if (comparison.is_known[place] || !(is_declined || cases[place].is_tolerated()))
+            ++result.tested_or_listed;
         if (cases[place].is_tolerated()) ++result.tolerated;
         if (is_failure(cases[place].verdict) && comparison.is_known[place]) ++result.known;
     }
     if (auto const& golden = cases.front(); golden.verdict == Verdict::unsupported)
         result.skip_reason = fmt::format("The router declined {}", golden.id);
-    else if (comparison.is_known.front())
+    else if (is_failure(golden.verdict) && comparison.is_known.front())
         result.skip_reason = fmt::format("Known failure: {} {}", id(golden.verdict), golden.id);
     result.notes = comparison.notes;
-    if (auto note = run.tolerated_exception(); !note.empty()) result.notes.push_back(std::move(note));
+    for (auto& note : run.notes()) result.notes.push_back(std::move(note));
     if (comparison.newer_than_list > 0)
         result.notes.push_back(
             fmt::format("{} newer than the list of known failures",
@@ -146,26 +179,49 @@ TestResult result_of(FamilyRun const& run, ListComparison const& comparison) {
     return result;
 }
 
+TestResult run_cases(std::vector<std::string> const& ids, TestSubject const& subject) {
+    if (subject.options.known_failures.empty()) {
+        FamilyRun const run(ids, subject);
+        return result_of(run, {.is_known = std::vector<bool>(run.status().cases.size())});
+    }
+    auto const known = read_known_failures(subject.options.known_failures);
+    if (!known)
+        return {fmt::format("Cannot use the list of known failures: {}: {}", known.error().where,
+                            known.error().message)};
+    FamilyRun run(ids, subject);
+    run.repeat_listed_cases(known->listed_verdicts());
+    return result_of(run, compare_with_list(run.status(), *known, names_built_in_case, edition_of));
+}
+
 }  // namespace
 }  // namespace ssbroute::in_process
 
 namespace ssbroute {
 
+std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnderTest const& router,
+                                         Profile const& profile, OptionalCases optional) {
+    testing_detail::TestSubject const subject(router, profile, optional);
+    in_process::FamilyRun const run({case_id}, subject);
+    std::vector<CaseVerdict> results;
+    for (auto const& one : run.status().cases) {
+        bool const failed = conformance::fails_unless_known(one.verdict, true, true);
+        results.push_back({std::string(one.id), std::string(id(one.verdict)), failed,
+                           failed ? run.explain(results.size()) : ""});
+    }
+    return results;
+}
+
 testing_detail::TestResult testing_detail::run_conformance_test(std::string const& case_id,
                                                                 TestSubject const& subject) {
-    using namespace in_process;
-    if (subject.options.known_failures.empty()) {
-        FamilyRun const run(case_id, subject);
-        return result_of(run, {subject.options.strict, std::vector<bool>(run.status().cases.size())});
-    }
-    auto const known = conformance::read_known_failures(subject.options.known_failures);
-    if (!known)
-        return {fmt::format("Cannot use the list of known failures: {}: {}", known.error().where,
-                            known.error().message)};
-    FamilyRun run(case_id, subject);
-    run.repeat_listed_cases(known->listed_verdicts());
-    return result_of(run,
-                     compare_with_list(run.status(), *known, names_built_in_case, conformance::edition_of));
+    return in_process::run_cases({case_id}, subject);
+}
+
+testing_detail::TestResult testing_detail::run_deduplication_test(TestSubject const& subject) {
+    auto result = in_process::run_cases(conformance::deduplication::case_ids(), subject);
+    // The reason is about the first case, which does not stand for the others here.
+    result.skip_reason.clear();
+    if (result.failure.empty() && result.tested_or_listed == 0) result.failure = nothing_tested;
+    return result;
 }
 
 }  // namespace ssbroute

@@ -5,7 +5,7 @@ foreach part : [ssbroute_library, io_library, formats_library, generation_librar
 endforeach
 testing_library = static_library(
     'ssbroute-testing',
-    files('core.cpp', 'deduplication_run.cpp', 'family_run.cpp', 'judging.cpp'),
+    files('core.cpp', 'family_run.cpp', 'judging.cpp'),
     objects: testing_objects,
     include_directories: [conformance_include, public_include],
     dependencies: [ssbroute_dep, json],

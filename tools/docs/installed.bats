@@ -44,8 +44,8 @@ compile() {
     cmake --build build
     RC_PARAMS="seed=1 ${RC_PARAMS:-} max_success=2000" run -0 ctest --test-dir build --verbose
     tail -n 20 <<<"$output"
-    [[ $output == *'100% tests passed'*' out of 3'* && $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
-    [[ $output == *'OK ] Random.AgreesWithTheOracle'* && $output == *'OK ] Deduplication.'* ]]
+    [[ $output == *'100% tests passed'*' out of 2'* && $output == *'OK ] Conformance.'* && $output != *SKIPPED* ]]
+    [[ $output == *'OK ] Random.AgreesWithTheOracle'* && $output == *'OK ] Conformance.Decision/deduplication_'* ]]
 
     grep -A1 -xF 'include(GoogleTest)' "$BATS_TEST_DIRNAME/../../docs/library.md" >>example/CMakeLists.txt
     cmake --build build

@@ -84,27 +84,31 @@ SSBROUTE_CONFORMANCE_SUITE(Declining, declining);
 
 SSBROUTE_CONFORMANCE_SUITE(EmptyBraces, correct, {});
 SSBROUTE_CONFORMANCE_SUITE(Crashing, crashing);
-SSBROUTE_CONFORMANCE_SUITE(Strict, declining, {.strict = true});
+SSBROUTE_CONFORMANCE_SUITE(LenientDeclining, declining, {.strict = false});
+SSBROUTE_CONFORMANCE_SUITE(LenientPartial, outgoing_only, {.strict = false});
+SSBROUTE_CONFORMANCE_SUITE(Copies, counting_copies);
+SSBROUTE_CONFORMANCE_SUITE(ListedCopies, counting_copies, listed());
 SSBROUTE_CONFORMANCE_SUITE(ListedCorrect, correct, listed());
 SSBROUTE_CONFORMANCE_SUITE(ListedDeclining, declining, listed());
 SSBROUTE_CONFORMANCE_SUITE(ListedDropping, dropping, listed());
 SSBROUTE_CONFORMANCE_SUITE(ListedRejecting, rejecting_example_3, listed());
 SSBROUTE_CONFORMANCE_SUITE(ListedIntermittent, intermittent, listed());
 
-SSBROUTE_RANDOM_TEST(RandomDeclared, dropping, SuiteOptions{.profile = dropping_profile(), .strict = true});
+SSBROUTE_RANDOM_TEST(RandomDeclared, dropping, SuiteOptions{.profile = dropping_profile()});
 SSBROUTE_RANDOM_TEST(RandomRejecting, rejecting_example_3, listed());
 SSBROUTE_RANDOM_TEST(RandomOptional, rejecting_example_3, SuiteOptions{.optional = OptionalCases::included});
-SSBROUTE_RANDOM_TEST(RandomPartial, outgoing_only);
-SSBROUTE_RANDOM_TEST(RandomStrict, outgoing_only, SuiteOptions{.strict = true});
-SSBROUTE_RANDOM_TEST(RandomDeclining, rarely_answering);
+SSBROUTE_RANDOM_TEST(RandomPartial, outgoing_only, SuiteOptions{.strict = false});
+SSBROUTE_RANDOM_TEST(RandomStrict, outgoing_only);
+SSBROUTE_RANDOM_TEST(RandomDeclining, rarely_answering, SuiteOptions{.strict = false});
 SSBROUTE_RANDOM_TEST(RandomLifetimes, ignoring_lifetimes);
 SSBROUTE_RANDOM_TEST(RandomIntermittent, intermittent);
 
-SSBROUTE_DEDUPLICATION_TEST(SharesCorrect, correct, {.strict = true});
+SSBROUTE_DEDUPLICATION_TEST(SharesCorrect, correct);
 SSBROUTE_DEDUPLICATION_TEST(SharesRaised, counting_copies);
-SSBROUTE_DEDUPLICATION_TEST(SharesPartial, outgoing_only);
-SSBROUTE_DEDUPLICATION_TEST(SharesStrict, outgoing_only, {.strict = true});
-SSBROUTE_DEDUPLICATION_TEST(SharesDeclining, declining);
+SSBROUTE_DEDUPLICATION_TEST(SharesPartial, outgoing_only, {.strict = false});
+SSBROUTE_DEDUPLICATION_TEST(SharesStrict, outgoing_only);
+SSBROUTE_DEDUPLICATION_TEST(SharesDeclining, declining, {.strict = false});
+SSBROUTE_DEDUPLICATION_TEST(SharesListed, outgoing_only, listed());
 
 RC_GTEST_PROP(Lifetimes, AreIgnored, (Scenario const& scenario)) {
     RC_ASSERT(is_permitted(scenario, ignoring_lifetimes(scenario)));
@@ -129,6 +133,14 @@ TEST(Core, RejectsInvalidInput) {
     EXPECT_FALSE(scenario_from_json("{"));
     EXPECT_FALSE(scenario_from_json("{}"));
     EXPECT_THROW(run_golden_case("examples", correct), std::invalid_argument);
+}
+
+TEST(Core, FailsADeclinedCaseAndARaisedShare) {
+    auto const ids = golden_case_ids();
+    EXPECT_TRUE(run_golden_case(ids.front(), declining).front().failed);
+    EXPECT_THAT(ids, testing::Contains("deduplication/catch-all"));
+    EXPECT_TRUE(run_golden_case("deduplication/catch-all", counting_copies).front().failed);
+    EXPECT_FALSE(run_golden_case("deduplication/catch-all", correct).front().failed);
 }
 
 TEST(Core, ReadsAProfile) {

@@ -36,11 +36,11 @@ PYTHON
     [ "$(cut -d ' ' -f 2 library | sort -u | xargs)" = 'conforms error violates' ]
 }
 
-@test "a correct router passes one test for each golden decision" {
+@test "a correct router passes one test for each golden decision and each of the 11 deduplication cases" {
     "$SSBROUTE" cases --no-derived >cases.jsonl
     run -0 sample 'Correct.*:WithOptional.*:Declared.*:Core.*'
-    [ "$(grep -c 'OK ] Correct' <<<"$output")" -eq "$(grep -vc '"optional":' cases.jsonl)" ]
-    [ "$(grep -c 'OK ] WithOptional' <<<"$output")" -eq "$(wc -l <cases.jsonl)" ]
+    [ "$(grep -c 'OK ] Correct' <<<"$output")" -eq $(($(grep -vc '"optional":' cases.jsonl) + 11)) ]
+    [ "$(grep -c 'OK ] WithOptional' <<<"$output")" -eq $(($(wc -l <cases.jsonl) + 11)) ]
 }
 
 @test "a failure shows the case, the outcomes, the reading, the steps and a scenario for decide" {
@@ -61,9 +61,11 @@ PYTHON
     [[ $output == *'out of parts'*'OK ] Throwing'* ]]
 }
 
-@test "declined cases are skipped, not passed" {
-    run -0 sample 'Declining.*'
-    [[ $output == *'PASSED  ] 0 tests'*SKIPPED* ]]
+@test "a suite that is not strict skips declined cases, and fails if it tested nothing" {
+    run -0 sample 'LenientPartial.*/examples_2_*'
+    [[ $output == *'OK ] LenientPartial'*SKIPPED* ]]
+    run -1 sample 'LenientPartial.*/examples_2_*:LenientDeclining.*/examples_2_*'
+    [[ $output == *'Nothing was tested'* && $output != *'OK ] LenientDeclining'* ]]
 }
 
 @test "ignoring lifetimes gives a counterexample of at most two routes" {
@@ -80,11 +82,11 @@ mirrored=examples/3-network-route-to-a-mirrored-database/outgoing-order-parts
 
 # one_test SUITE CASE: runs the test of one golden decision, and writes report.xml.
 one_test() { "$SAMPLE_TESTS" --gtest_filter="$1.Decision/${2//[\/-]/_}" --gtest_output=xml:report.xml; }
-list() { printf '%s\n' 'complete decisions edition 6' "$@" >known.txt; }
+list() { printf '%s\n' 'complete decisions edition 8' "$@" >known.txt; }
 property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" report.xml; }
 
-@test "a strict suite fails a declined case" {
-    run -1 one_test Strict $absent
+@test "a declined case fails by default" {
+    run -1 one_test Declining $absent
     [[ $output == *"$absent: expected delay, got unsupported"*'Expected steps'* ]]
     [ "$(property declined_cases)" -gt 0 ]
 }
@@ -150,7 +152,7 @@ property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" repor
     [[ $output == *'no identifier'* ]]
 }
 
-@test "a random test fails a router that declines nearly everything, or anything if it is strict" {
+@test "a random test fails a router that declines nearly everything, and by default one that declines anything" {
     RC_PARAMS="$RC_PARAMS max_success=200" run -1 sample 'RandomDeclining.*'
     [[ $output == *'of 200 random scenarios, the router declined 196'* ]]
     run -1 sample 'RandomStrict.*'
@@ -178,14 +180,29 @@ property() { sed -n "s/.*property name=\"$1\" value=\"\([0-9]*\)\".*/\1/p" repor
     [[ $output == *'SKIPPED ] RandomDeclared'*EXPIRY-1*' 1 FAILED TEST'* ]]
 }
 
+@test "the suite fails a raised share, unless the list names it" {
+    local shape=deduplication/service-name
+    run -1 one_test Copies $shape
+    [[ $output == *"$shape: copies of a route raise its share"*'"routes":'* ]]
+    list
+    run -1 one_test ListedCopies $shape
+    [[ $output == *"add \`violates $shape\`"* ]]
+    list "violates $shape"
+    run -0 one_test ListedCopies $shape
+    run -1 one_test ListedCorrect $shape
+    [[ $output == *"remove \`violates $shape\`"* ]]
+    run -0 one_test ListedCorrect $absent
+}
+
 @test "the deduplication test fails a raised share, and a router that it could not measure" {
-    run -0 sample 'SharesCorrect.*:SharesPartial.*'
-    [[ $output == *'note: the router declined the shape incoming'*'PASSED  ] 2 tests'* ]]
+    list 'unsupported deduplication/incoming'
+    run -0 sample 'SharesCorrect.*:SharesPartial.*:SharesListed.*'
+    [[ $output == *'PASSED  ] 3 tests'* && $output != *two-identifiers* ]]
     run -1 sample 'SharesRaised.*'
-    [[ $output == *'copies of a route raise its share'*'routes of Shop'*'0 of 12 shapes passed, 11 failed'* ]]
+    [[ $output == *'copies of a route raise its share'*'Failed cases in this test: 11 of 11'* ]]
     [[ $output == *'note: in the shape two-identifiers, '*MATCH-3* ]]
     run -1 sample 'SharesStrict.*'
-    [[ $output == *'failed incoming: unsupported'* ]]
+    [[ $output == *'deduplication/incoming: '*'got unsupported'* ]]
     run -1 sample 'SharesDeclining.*'
-    [[ $output == *'no shape was measured'* ]]
+    [[ $output == *'Nothing was tested'* ]]
 }

@@ -64,16 +64,17 @@ struct CaseVerdict {
     std::string case_id;
     /// As in `ssbroute conform`: "conforms", "differs", "unsupported", "violates" or "error".
     std::string verdict;
+    /// True for "unsupported", "violates" and "error".
     bool failed = false;
     /// For a failure, the case id and a text like that of `explain_verdict`.
     std::string explanation = {};
 };
 
-/// The ids of the built-in golden decisions.
+/// The ids of the built-in golden decisions, followed by those of the deduplication cases.
 std::vector<std::string> golden_case_ids(OptionalCases optional = OptionalCases::left_out);
 
-/// Runs a golden decision and then its derived cases, in order. Throws `std::invalid_argument` for an unknown
-/// id.
+/// Runs one of `golden_case_ids()` and then its derived cases, in order. Throws `std::invalid_argument` for
+/// an unknown id.
 std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnderTest const& router,
                                          Profile const& profile = {},
                                          OptionalCases optional = OptionalCases::left_out);
@@ -82,9 +83,10 @@ std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnder
 struct SuiteOptions {
     Profile profile = {};
     OptionalCases optional = OptionalCases::left_out;
-    /// Fail on a declined case that is not a known failure, as `ssbroute conform --strict` does.
-    bool strict = false;
-    /// The path of a list of known failures, as for `ssbroute conform --known`. Only the suite uses it.
+    /// A declined case fails unless it is a known failure. False corresponds to `ssbroute conform
+    /// --no-strict`.
+    bool strict = true;
+    /// The path of a list of known failures, as for `ssbroute conform --known`. The random test ignores it.
     std::string known_failures = {};
 };
 
@@ -121,7 +123,12 @@ struct TestResult {
     int declined = 0;
     int tolerated = 0;
     int known = 0;
+    // The cases that are known failures, or were neither declined nor tolerated.
+    int tested_or_listed = 0;
 };
+
+inline constexpr auto nothing_tested =
+    "Nothing was tested, because the router declined the cases. To accept that, list them in known_failures.";
 
 TestResult run_conformance_test(std::string const& case_id, TestSubject const& subject);
 TestResult run_deduplication_test(TestSubject const& subject);

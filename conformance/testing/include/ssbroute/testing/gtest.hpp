@@ -29,6 +29,29 @@ inline std::string test_name(::testing::TestParamInfo<std::string> const& info) 
     return name;
 }
 
+// A suite that tested nothing fails, even if it is not strict. `Name` gives each suite its own totals.
+template <typename Name>
+class ConformanceSuite : public ::testing::TestWithParam<std::string> {
+public:
+    static void SetUpTestSuite() { has_unexcused_skip_ = has_tested_ = false; }
+    static void TearDownTestSuite() {
+        if (has_unexcused_skip_ && !has_tested_) GTEST_FAIL() << nothing_tested;
+    }
+
+protected:
+    static void report(TestResult const& result) {
+        if (result.tested_or_listed > 0)
+            has_tested_ = true;
+        else if (result.declined > 0 && result.failure.empty())
+            has_unexcused_skip_ = true;
+        report_to_gtest(result);
+    }
+
+private:
+    static inline bool has_tested_ = false;
+    static inline bool has_unexcused_skip_ = false;
+};
+
 struct PermittedMatcher {
     Scenario scenario;
     Profile profile;
@@ -53,22 +76,21 @@ inline auto IsPermittedFor(Scenario scenario, Profile const& profile = {},
 
 }  // namespace ssbroute
 
-/// SSBROUTE_CONFORMANCE_SUITE(Name, router[, options]) defines the test `Name.Decision/ID` for each golden
-/// decision. ID is the case id with underscores for its slashes and hyphens. In place of a `SuiteOptions`, it
-/// also accepts `profile[, optional_cases]`.
+/// SSBROUTE_CONFORMANCE_SUITE(Name, router[, options]) defines the test `Name.Decision/ID` for each of
+/// `golden_case_ids()`. ID is the case id with underscores for its slashes and hyphens. In place of a
+/// `SuiteOptions`, it also accepts `profile[, optional_cases]`.
 #define SSBROUTE_CONFORMANCE_SUITE(Name, ...)                                                               \
     static auto ssbroute_suite_##Name() { return ::ssbroute::testing_detail::TestSubject{__VA_ARGS__}; }    \
-    class Name : public ::testing::TestWithParam<std::string> {};                                           \
+    class Name : public ::ssbroute::testing_detail::ConformanceSuite<Name> {};                              \
     TEST_P(Name, Decision) {                                                                                \
-        ::ssbroute::testing_detail::report_to_gtest(                                                        \
-            ::ssbroute::testing_detail::run_conformance_test(GetParam(), ssbroute_suite_##Name()));         \
+        report(::ssbroute::testing_detail::run_conformance_test(GetParam(), ssbroute_suite_##Name()));      \
     }                                                                                                       \
     INSTANTIATE_TEST_SUITE_P(                                                                               \
         , Name, ::testing::ValuesIn(::ssbroute::golden_case_ids(ssbroute_suite_##Name().options.optional)), \
         ::ssbroute::testing_detail::test_name)
 
 /// SSBROUTE_DEDUPLICATION_TEST(Name, router[, options]) defines the test `Name.CountsIdenticalRoutesAsOne`,
-/// which runs the probe of `ssbroute conform --deduplication`. Only the option `strict` affects it.
+/// which runs only the suite's deduplication cases.
 #define SSBROUTE_DEDUPLICATION_TEST(Name, ...)                                                    \
     static auto ssbroute_deduplication_##Name() {                                                 \
         return ::ssbroute::testing_detail::TestSubject{__VA_ARGS__};                              \
