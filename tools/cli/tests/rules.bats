@@ -249,5 +249,6 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
         refused "$convention: this is a convention" ssbroute rules "$convention"
         [[ $stderr == *'"Conventions" in spec/routing.md'* ]]
     done
-    refused "resend_after: unknown id" ssbroute rules resend_after
+    run -0 ssbroute rules resend_after
+    [[ $output != *convention* ]]
 }
