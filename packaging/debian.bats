@@ -5,7 +5,7 @@ load packages
 
 sudo() { as_root "$@"; }
 
-teardown() { as_root dpkg --purge libssbroute-dev libssbroute-c1 libssbroute1 ssbroute; }
+teardown() { as_root dpkg --purge libssbroute-dev libssbroute-c1 libssbroute2 ssbroute; }
 
 @test "lintian finds no errors" { lintian --fail-on error "$CHECKOUT"/dist/*.deb; }
 

@@ -67,22 +67,14 @@ setup_file() {
 }
 
 @test "the library can be used with CMake" {
-    documented 'find_package(ssbroute 0.10 REQUIRED)'
+    documented 'find_package(ssbroute 0.11 REQUIRED)'
     documented 'target_link_libraries(main ssbroute::ssbroute)'
     cat >CMakeLists.txt <<'CMAKE'
 cmake_minimum_required(VERSION 3.20)
 project(user CXX)
 add_executable(main decide_one.cpp)
+find_package(ssbroute 0.11 REQUIRED)
 find_package(ssbroute 0.10 REQUIRED)
-find_package(ssbroute 0.9 REQUIRED)
-find_package(ssbroute 0.8 REQUIRED)
-find_package(ssbroute 0.7 REQUIRED)
-find_package(ssbroute 0.6 REQUIRED)
-find_package(ssbroute 0.5 REQUIRED)
-find_package(ssbroute 0.4 REQUIRED)
-find_package(ssbroute 0.3 REQUIRED)
-find_package(ssbroute 0.2 REQUIRED)
-find_package(ssbroute 0.1 REQUIRED)
 target_link_libraries(main ssbroute::ssbroute)
 CMAKE
     cmake -S . -B build -DCMAKE_PREFIX_PATH="$MOVED"

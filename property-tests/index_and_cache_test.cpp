@@ -1,4 +1,4 @@
-// The table's index, the list cache and RouteSet agree with the rules.
+// The table's index and the list cache agree with the rules.
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -128,16 +128,7 @@ PROPERTY(EarlierRunsOfAProcessDoNotChangeALaterOne, "", at_least(35)) {
     }
 }
 
-routing::Routes candidates_in(RouteSet const& set, Rule step) {
-    switch (step) {
-        case Rule::choose_1: return set.mirrored();
-        case Rule::choose_2: return set.local();
-        case Rule::choose_3: return set.network();
-        default: return set.transport();
-    }
-}
-
-PROPERTY(ARouteSetHoldsTheRoutesThatTheRulesMatchAndChooseAmong, "", at_least(30)) {
+PROPERTY(ASetOfTheIndexHoldsTheRoutesThatMatchTogether, "", at_least(30)) {
     auto parts = *scenario_parts();
     auto dice = any_dice();
     let_routes_meet(dice, parts);
@@ -153,16 +144,12 @@ PROPERTY(ARouteSetHoldsTheRoutesThatTheRulesMatchAndChooseAmong, "", at_least(30
         Route const& first = match->routes.front();
         auto const named =
             first.remote_service_name ? table.named(first.remote_service_name->text()) : table.unnamed();
-        auto set = first.broker_instance ? named.with_identifier(*first.broker_instance)
-                                         : named.without_identifier();
-        interest.when(set.all().size() > 1);
-        REQUIRE_EQ(route_names(set.all()), route_names(match->routes));
-        REQUIRE_EQ(set.has_identical(), way.passes(Rule::choose_0));
-
-        for (auto const& step : way.steps) {
-            if (step.rule == Rule::locate_4) set = set.without_local();
-            if (step.chosen) REQUIRE_EQ(route_names(candidates_in(set, step.rule)), route_names(step.routes));
-        }
+        auto const set = first.broker_instance ? named.with_identifier(*first.broker_instance)
+                                               : named.without_identifier();
+        interest.when(set.size() > 1);
+        REQUIRE_EQ(route_names(set), route_names(match->routes));
+        REQUIRE_EQ(std::adjacent_find(set.begin(), set.end(), are_identical) != set.end(),
+                   way.passes(Rule::choose_0));
     }
 }
 

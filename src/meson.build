@@ -33,7 +33,7 @@ if get_option('default_library') != 'static'
         link_whole: ssbroute_library,
         version: meson.project_version(),
         # Increase this and rename the Debian package when an installed type changes its layout, as Profile does with a new reading.
-        soversion: '1',
+        soversion: '2',
         install: true,
     )
 endif

@@ -14,7 +14,7 @@ add_project_arguments(
         '-Wno-missing-field-initializers',
         # What is compiled together with other files (unity) looks like a header to it.
         '-Wno-subobject-linkage',
-        # g++ 13 and later report references obtained through a temporary view, such as RouteSet, which owns nothing.
+        # g++ 13 and later report references obtained through a temporary view, such as RoutesOfOneName, which owns nothing.
         '-Wno-dangling-reference',
     ),
     language: 'cpp',

@@ -4,7 +4,7 @@ if for_browsers or (for_windows and whole)
 endif
 
 # A parent project gets the headers spelled as when installed, <ssbroute/ssbroute.hpp>, and none of the private dependencies.
-public = {'include_directories': [source_include, public_include], 'dependencies': expected}
+public = {'include_directories': public_include, 'dependencies': expected}
 meson.override_dependency('ssbroute', declare_dependency(link_with: ssbroute_library, kwargs: public))
 if json.found()
     meson.override_dependency('ssbroute-testing', declare_dependency(link_with: testing_library, kwargs: public))
@@ -30,13 +30,11 @@ pkgconfig.generate(
     name: 'ssbroute',
     description: 'The executable specification of SQL Server Service Broker routing',
     libraries: ['-L${libdir}', '-lssbroute'],
-    subdirs: ['.', 'ssbroute'],
 )
 pkgconfig.generate(
     name: 'ssbroute-testing',
     description: 'Conformance tests and generators for a Service Broker router',
     libraries: ['-L${libdir}', '-lssbroute-testing'],
-    subdirs: ['.', 'ssbroute'],
 )
 is_static = get_option('default_library') == 'static'
 cmake = import('cmake')

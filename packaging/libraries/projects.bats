@@ -36,7 +36,7 @@ subdir('packaging/libraries')
 MESON
     printf '%s\n' '#define RELEASE "old"' 'char const* settings();' >'my source/src/mock.hpp'
     printf '%s\n' '#include "src/mock.hpp"' 'char const* settings() { return RELEASE EXTRA; }' >'my source/library.cpp'
-    printf '%s\n' '#include <cstdio>' '#include <mock.hpp>' 'int main() { std::printf("%s %s", RELEASE, settings()); }' >main.cpp
+    printf '%s\n' '#include <cstdio>' '#include <ssbroute/mock.hpp>' 'int main() { std::printf("%s %s", RELEASE, settings()); }' >main.cpp
 }
 
 @test "FetchContent builds only the libraries and survives a clean, although the project has another standard and stricter warnings" {

@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "hashing.hpp"
+#include "model/hashing.hpp"
 
 namespace ssbroute::ascii {
 

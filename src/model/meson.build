@@ -6,7 +6,6 @@ model_sources = files(
     'outcome.cpp',
     'outcome_words.cpp',
     'route_index.cpp',
-    'route_set.cpp',
     'routing_table.cpp',
     'scenario.cpp',
     'utc_time.cpp',
@@ -19,7 +18,7 @@ model_tests = files(
     'instance_test.cpp',
     'outcome_test.cpp',
     'outcome_words_test.cpp',
-    'route_set_test.cpp',
+    'route_test.cpp',
     'routing_table_test.cpp',
     'scenario_test.cpp',
     'service_name_test.cpp',
@@ -27,7 +26,6 @@ model_tests = files(
 )
 install_headers(
     'address.hpp',
-    'ascii.hpp',
     'broker_identifier.hpp',
     'error.hpp',
     'hashing.hpp',
@@ -35,7 +33,6 @@ install_headers(
     'message.hpp',
     'outcome.hpp',
     'route.hpp',
-    'route_set.hpp',
     'routing_table.hpp',
     'scenario.hpp',
     'service_name.hpp',

@@ -27,4 +27,10 @@ struct Route {
     std::optional<Address> mirror_address;
 };
 
+/// Whether two routes count as one when choosing (CHOOSE-0). The mirror address is not compared.
+inline bool are_identical(Route const& a, Route const& b) {
+    return a.address == b.address && a.broker_instance == b.broker_instance &&
+           a.remote_service_name == b.remote_service_name;
+}
+
 }  // namespace ssbroute

@@ -10,8 +10,8 @@ std::vector<Route> relevant_routes(RoutingTable const& table, ServiceName const&
     };
     auto const add_unless_for_another_identifier = [&](RoutesOfOneName const& routes) {
         if (!identifier) return add(routes.all());
-        add(routes.without_identifier().all());
-        add(routes.with_identifier(*identifier).all());
+        add(routes.without_identifier());
+        add(routes.with_identifier(*identifier));
     };
 
     if (service.text() != dynamic_routing_service)

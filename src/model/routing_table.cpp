@@ -11,110 +11,85 @@
 namespace ssbroute {
 namespace {
 
-using Run = ArrangedRoutes::Run;
-
-// The places of the routes in the order of service names, then of identifiers, nothing first.
-std::vector<std::uint32_t> sorted_order(std::vector<Route> const& routes) {
-    auto const key = [&](std::uint32_t i) {
-        return std::tie(routes[i].remote_service_name, routes[i].broker_instance);
-    };
-    std::vector<std::uint32_t> order(routes.size());
-    std::iota(order.begin(), order.end(), 0U);
-    std::sort(order.begin(), order.end(), [&](std::uint32_t i, std::uint32_t j) { return key(i) < key(j); });
-    return order;
+// The sort key of the stored routes. Picks and seeded samples depend on this order, so it does not depend on
+// the order in which the routes were given.
+auto storage_key(Route const& route) {
+    auto const& last_address = route.mirror_address ? *route.mirror_address : route.address;
+    return std::tie(route.remote_service_name, route.broker_instance, route.address, route.mirror_address,
+                    route.address.text(), last_address.text(), route.name);
 }
 
-// The runs of routes equal in service name and identifier.
-std::vector<Run> runs_of(std::vector<Route> const& routes) {
-    std::vector<Run> runs;
-    for (std::size_t i = 0; i < routes.size(); ++i) {
-        bool const goes_on = i > 0 && routes[i].remote_service_name == routes[i - 1].remote_service_name &&
-                             routes[i].broker_instance == routes[i - 1].broker_instance;
-        if (!goes_on) runs.push_back({i, i});
-        runs.back().end = i + 1;
+// Splits the values into runs of neighbors with equal keys.
+template <typename Value, typename Key>
+std::vector<std::span<Value const>> runs_of(std::vector<Value> const& values, Key key) {
+    std::vector<std::span<Value const>> runs;
+    for (auto begin = values.begin(); begin != values.end();) {
+        auto const end =
+            std::find_if(begin + 1, values.end(), [&](Value const& one) { return key(one) != key(*begin); });
+        runs.emplace_back(&*begin, static_cast<std::size_t>(end - begin));
+        begin = end;
     }
     return runs;
 }
 
-std::optional<ServiceName> const& service_name_of(RouteSet const& set) {
-    return set.all()[0].remote_service_name;
-}
-
-std::optional<UtcTime> first_lifetime_of(std::span<RouteSet const> sets) {
-    std::optional<UtcTime> first;
-    for (RouteSet const& set : sets)
-        for (Route const& route : set.all())
-            if (route.lifetime && (!first || *route.lifetime < *first)) first = route.lifetime;
-    return first;
-}
-
 }  // namespace
 
-RouteSet RoutesOfOneName::without_identifier() const {
-    if (by_identifier_.empty()) return {};
-    RouteSet const& first = by_identifier_.front();
-    return first.all()[0].broker_instance ? RouteSet() : first;
-}
-
-std::span<RouteSet const> RoutesOfOneName::by_identifier() const {
-    return by_identifier_.subspan(without_identifier().empty() ? 0 : 1);
-}
-
 std::span<Route const> RoutesOfOneName::all() const {
-    if (by_identifier_.empty()) return {};
-    // A table keeps the routes of a name side by side.
-    auto const first = by_identifier_.front().all();
-    auto const last = by_identifier_.back().all();
-    return {first.data(), last.data() + last.size()};
+    if (sets_.empty()) return {};
+    // A table stores the routes of a name contiguously.
+    return {sets_.front().data(), sets_.back().data() + sets_.back().size()};
 }
 
-RouteSet RoutesOfOneName::with_identifier(BrokerIdentifier const& identifier) const {
-    auto const sets = by_identifier();
-    auto const found = std::lower_bound(sets.begin(), sets.end(), identifier,
-                                        [](RouteSet const& set, BrokerIdentifier const& wanted) {
-                                            return *set.all()[0].broker_instance < wanted;
-                                        });
-    bool const equal = found != sets.end() && *found->all()[0].broker_instance == identifier;
-    return equal ? *found : RouteSet();
+std::span<Route const> RoutesOfOneName::without_identifier() const {
+    if (sets_.empty() || sets_.front().front().broker_instance) return {};
+    return sets_.front();
+}
+
+std::span<Route const> RoutesOfOneName::with_identifier(BrokerIdentifier const& identifier) const {
+    auto const found = std::partition_point(sets_.begin(), sets_.end(), [&](std::span<Route const> set) {
+        return set.front().broker_instance < identifier;
+    });
+    if (found == sets_.end() || found->front().broker_instance != identifier) return {};
+    return *found;
+}
+
+std::span<std::span<Route const> const> RoutesOfOneName::by_identifier() const {
+    return sets_.subspan(without_identifier().empty() ? 0 : 1);
 }
 
 struct RoutingTable::Index {
-    explicit Index(std::vector<Route> routes);
+    explicit Index(std::vector<Route> given);
 
-    ArrangedRoutes arranged{{}, {}};
+    std::vector<Route> routes;
+    std::vector<std::span<Route const>> sets;
     std::unordered_map<std::string_view, RoutesOfOneName> named;
     RoutesOfOneName unnamed;
     std::vector<Route const*> as_given;
     std::vector<Route const*> by_lifetime;
 };
 
-RoutingTable::Index::Index(std::vector<Route> routes) {
-    auto const order = sorted_order(routes);
-    std::vector<Route> in_order;
-    in_order.reserve(routes.size());
-    for (auto const i : order) in_order.push_back(std::move(routes[i]));
-    auto const runs = runs_of(in_order);
-    arranged = ArrangedRoutes(std::move(in_order), runs);
+RoutingTable::Index::Index(std::vector<Route> given) : as_given(given.size()) {
+    std::vector<std::size_t> order(given.size());
+    std::iota(order.begin(), order.end(), 0U);
+    std::sort(order.begin(), order.end(),
+              [&](std::size_t i, std::size_t j) { return storage_key(given[i]) < storage_key(given[j]); });
+    routes.reserve(given.size());
+    for (auto const i : order) as_given[i] = &routes.emplace_back(std::move(given[i]));
 
-    for (auto rest = arranged.sets(); !rest.empty();) {
-        auto const& name = service_name_of(rest.front());
-        auto const end = std::find_if(rest.begin(), rest.end(),
-                                      [&](RouteSet const& set) { return service_name_of(set) != name; });
-        auto const sets = rest.first(static_cast<std::size_t>(end - rest.begin()));
-        RoutesOfOneName const of_name(sets, first_lifetime_of(sets));
-        if (name)
-            named.emplace(name->text(), of_name);
+    sets = runs_of(routes,
+                   [](Route const& one) { return std::tie(one.remote_service_name, one.broker_instance); });
+    auto const name_of = [](std::span<Route const> set) -> auto const& {
+        return set.front().remote_service_name;
+    };
+    for (auto const run : runs_of(sets, name_of)) {
+        if (auto const& name = name_of(run.front()))
+            named.emplace(name->text(), RoutesOfOneName(run));
         else
-            unnamed = of_name;
-        rest = rest.subspan(sets.size());
+            unnamed = RoutesOfOneName(run);
     }
 
-    as_given.resize(order.size());
-    for (std::size_t i = 0; i < order.size(); ++i) {
-        Route const& route = arranged.routes()[i];
-        as_given[order[arranged.origins()[i]]] = &route;
+    for (Route const& route : routes)
         if (route.lifetime) by_lifetime.push_back(&route);
-    }
     std::sort(by_lifetime.begin(), by_lifetime.end(),
               [](Route const* a, Route const* b) { return a->lifetime < b->lifetime; });
 }
@@ -132,7 +107,7 @@ Expected<RoutingTable> RoutingTable::create(std::vector<Route> routes) {
     return RoutingTable(std::move(routes));
 }
 
-std::size_t RoutingTable::size() const { return index_->arranged.routes().size(); }
+std::size_t RoutingTable::size() const { return index_->routes.size(); }
 
 std::vector<Route const*> RoutingTable::as_given() const { return index_->as_given; }
 

@@ -3,42 +3,33 @@
 
 #include <cstddef>
 #include <memory>
-#include <optional>
 #include <span>
 #include <string_view>
 #include <vector>
 
 #include "error.hpp"
 #include "route.hpp"
-#include "route_set.hpp"
 
 namespace ssbroute {
 
-/// The routes of a table that are equal in service name (or have none), as the rules ask for them.
-/// A view into a RoutingTable.
+/// A view of the routes of a RoutingTable that have one service name, or none. A set is the routes with one
+/// identifier, or with none. Within a set, identical routes are adjacent.
 class RoutesOfOneName {
 public:
     RoutesOfOneName() = default;
-    RoutesOfOneName(std::span<RouteSet const> by_identifier, std::optional<UtcTime> first_lifetime)
-        : by_identifier_(by_identifier), first_lifetime_(first_lifetime) {}
+    explicit RoutesOfOneName(std::span<std::span<Route const> const> sets) : sets_(sets) {}
 
-    [[nodiscard]] bool empty() const { return by_identifier_.empty(); }
-    /// Those that give no identifier.
-    [[nodiscard]] RouteSet without_identifier() const;
-    /// Those that give an identifier, a set for each identifier.
-    [[nodiscard]] std::span<RouteSet const> by_identifier() const;
-    /// Those that give this identifier.
-    [[nodiscard]] RouteSet with_identifier(BrokerIdentifier const& identifier) const;
-    /// All of them.
+    [[nodiscard]] bool empty() const { return sets_.empty(); }
     [[nodiscard]] std::span<Route const> all() const;
-    /// All of them, a set for those without identifier and one for each identifier.
-    [[nodiscard]] std::span<RouteSet const> sets() const { return by_identifier_; }
-    /// The earliest lifetime among them; nothing if none has one.
-    [[nodiscard]] std::optional<UtcTime> first_lifetime() const { return first_lifetime_; }
+    [[nodiscard]] std::span<Route const> without_identifier() const;
+    [[nodiscard]] std::span<Route const> with_identifier(BrokerIdentifier const& identifier) const;
+    /// The sets that have an identifier.
+    [[nodiscard]] std::span<std::span<Route const> const> by_identifier() const;
+    /// All sets, starting with the one that has no identifier. No set is empty.
+    [[nodiscard]] std::span<std::span<Route const> const> sets() const { return sets_; }
 
 private:
-    std::span<RouteSet const> by_identifier_;  // the set without identifier, if there is one, is first
-    std::optional<UtcTime> first_lifetime_;
+    std::span<std::span<Route const> const> sets_;
 };
 
 /// An immutable routing table, indexed by service name. Copies share their routes.

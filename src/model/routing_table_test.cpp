@@ -1,5 +1,6 @@
 #include "model/routing_table.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -188,16 +189,22 @@ TEST(RoutingTable, HoldsManyRoutesThatDifferInNameOnly) {
     EXPECT_EQ(routes.as_given().back()->name, "R39");
 }
 
-TEST(RoutingTable, ListsStayAsLongAsTheTable) {
-    auto const routes = table({
-        route("A").to("Svc").at("TCP://a:1"),
-        route("B").to("Svc").at("LOCAL"),
-        route("C").to("Svc").at("TCP://a:1").mirrored_at("TCP://b:1"),
-    });
-    auto const elsewhere = routes.named("Svc").without_identifier().without_local().network();
-    auto const unmirrored = routes.named("Svc").without_identifier().without_mirrored().all();
-    EXPECT_THAT(names(elsewhere), ElementsAre("A"));
-    EXPECT_THAT(names(unmirrored), UnorderedElementsAre("A", "B"));
+TEST(RoutingTable, OrdersASetByAddressMirrorAddressSpellingAndName) {
+    std::vector<Route> given = {
+        route("local").at("LOCAL"),
+        route("upper case").at("TCP://a:1/x"),
+        route("A").at("tcp://a:1"),
+        route("B").at("tcp://a:1"),
+        route("mirror in upper case").at("TCP://a:1").mirrored_at("TCP://b:1"),
+        route("mirror in lower case").at("TCP://a:1").mirrored_at("tcp://b:1"),
+        route("later mirror").at("TCP://a:1").mirrored_at("TCP://c:1"),
+        route("later host").at("TCP://b:1"),
+        route("transport").at("TRANSPORT"),
+    };
+    auto const expected = names(given);
+    std::reverse(given.begin(), given.end());
+    auto const routes = table(given);
+    EXPECT_EQ(names(routes.unnamed().without_identifier()), expected);
 }
 
 TEST(RoutingTable, ANameThatIsNotThereHasNoRoutesOfAnyKind) {
@@ -207,20 +214,6 @@ TEST(RoutingTable, ANameThatIsNotThereHasNoRoutesOfAnyKind) {
     EXPECT_TRUE(none.without_identifier().empty());
     EXPECT_THAT(none.by_identifier(), IsEmpty());
     EXPECT_TRUE(none.with_identifier(BrokerIdentifier(guid_1)).empty());
-    EXPECT_EQ(none.first_lifetime(), std::nullopt);
-}
-
-TEST(RoutingTable, FirstLifetimeIsTheEarliestOfTheName) {
-    auto const routes = table({
-        route("A").to("Svc").until("2027-01-01T00:00:00Z"),
-        route("B").to("Svc").with(guid_1).until("2026-01-01T00:00:00Z"),
-        route("C").to("Svc"),
-        route("D").until("2025-01-01T00:00:00Z"),
-        route("E").to("Other"),
-    });
-    EXPECT_EQ(routes.named("Svc").first_lifetime(), time("2026-01-01T00:00:00Z"));
-    EXPECT_EQ(routes.unnamed().first_lifetime(), time("2025-01-01T00:00:00Z"));
-    EXPECT_EQ(routes.named("Other").first_lifetime(), std::nullopt);
 }
 
 TEST(RoutingTable, ByLifetimeHasTheRoutesWithALifetimeTheEarliestFirst) {

@@ -7,9 +7,9 @@
 #include <string_view>
 #include <vector>
 
-#include "answer.hpp"
-#include "picks.hpp"
-#include "trace.hpp"
+#include "oracle/answer.hpp"
+#include "oracle/picks.hpp"
+#include "oracle/trace.hpp"
 
 namespace ssbroute {
 

@@ -6,12 +6,12 @@
 #include <string>
 #include <vector>
 
-#include "../model/error.hpp"
-#include "../model/outcome.hpp"
-#include "../routing/routing_process.hpp"
-#include "explanation.hpp"
-#include "picks.hpp"
-#include "profile.hpp"
+#include "model/error.hpp"
+#include "model/outcome.hpp"
+#include "oracle/explanation.hpp"
+#include "oracle/picks.hpp"
+#include "oracle/profile.hpp"
+#include "routing/routing_process.hpp"
 
 namespace ssbroute {
 

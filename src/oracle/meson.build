@@ -21,9 +21,7 @@ oracle_tests = files(
 )
 install_headers(
     'answer.hpp',
-    'explanation.hpp',
     'exploration.hpp',
-    'follow.hpp',
     'limits.hpp',
     'picks.hpp',
     'profile.hpp',

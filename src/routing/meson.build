@@ -25,7 +25,6 @@ install_headers(
     'arbiter.hpp',
     'observer.hpp',
     'reading.hpp',
-    'route_definition.hpp',
     'routing_process.hpp',
     'rule.hpp',
     subdir: 'ssbroute/routing',

@@ -10,7 +10,7 @@
 
 #include "../model/address.hpp"
 #include "../model/instance.hpp"
-#include "../model/route_set.hpp"
+#include "../model/route.hpp"
 #include "rule.hpp"
 
 namespace ssbroute {

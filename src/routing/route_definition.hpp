@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "../model/route.hpp"
+#include "model/route.hpp"
 
 namespace ssbroute {
 

@@ -1,13 +1,12 @@
 // For tests: the names of routes and databases.
 #pragma once
 
-#include <algorithm>
 #include <span>
 #include <string>
 #include <vector>
 
 #include "model/instance.hpp"
-#include "model/route_set.hpp"
+#include "model/route.hpp"
 
 namespace ssbroute::test {
 
@@ -28,13 +27,6 @@ inline Names names(std::span<Route const* const> routes) {
 inline Names names(std::span<Database const* const> databases) {
     Names result;
     for (auto const* one : databases) result.push_back(one->name);
-    return result;
-}
-
-/// In alphabetical order: the routes of a set have none of their own.
-inline Names names(RouteSet const& set) {
-    auto result = names(set.all());
-    std::sort(result.begin(), result.end());
     return result;
 }
 

@@ -27,10 +27,18 @@ compile() {
     [ "$(./a.out)" = 'send to TCP://host2.Adventure-Works.com:4022/' ]
 }
 
-@test "a header can be included without the ssbroute folder" {
-    printf '#include "model/route.hpp"\nint main() { return ssbroute::Address("LOCAL").is_network(); }\n' >main.cpp
-    compile ssbroute main.cpp
-    ./a.out
+@test "the installed headers are those that the umbrella header includes, and the testing headers" {
+    local folder
+    folder=$(realpath "$(pkg-config --variable=includedir ssbroute)/ssbroute")
+    echo '#include <ssbroute/ssbroute.hpp>' >main.cpp
+    compile ssbroute -H -fsyntax-only -w main.cpp 2>&1 | sed -n 's/^\.\+ //p' | xargs -d '\n' realpath | grep -F "$folder/" | sort -u >included
+    find "$folder" -type f ! -path "$folder/testing/*" | sort | diff - included
+}
+
+@test "our folders are not on the user's include path" {
+    echo '#include "model/route.hpp"' >main.cpp
+    run ! compile ssbroute -c main.cpp
+    [[ $output == *model/route.hpp* ]]
 }
 
 @test "the C++ adapter builds with pkg-config" {

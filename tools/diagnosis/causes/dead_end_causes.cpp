@@ -16,7 +16,8 @@ MaybeCause forwarding_off(TripHop const& at) {
     auto const& route = *at.lookup.route;
     auto const& endpoint = at.server().endpoint();
     sql::Fix fix{sql::EnableForwarding{endpoint.name ? std::optional(endpoint.name->value) : std::nullopt}};
-    if (!at.routes().unnamed().without_identifier().without_local().empty())
+    if (any_of(at.routes().unnamed().without_identifier(),
+               [](Route const& one) { return !one.address.is_local(); }))
         add_note(fix,
                  "msdb has a catch-all network route, so the server then forwards messages for any service.");
 

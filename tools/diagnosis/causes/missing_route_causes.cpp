@@ -15,7 +15,7 @@ MaybeCause expired_route(TripHop const& at) {
     bool const is_local = local_destination(at).has_value();
     if (!is_local && !can_pass_on(at)) return std::nullopt;
     for (auto const routes : {matching_routes(at, at.routes().named(at.service().text())),
-                              at.routes().unnamed().without_identifier().all()}) {
+                              at.routes().unnamed().without_identifier()}) {
         Route const* last = nullptr;
         for (auto const& route : routes)
             if (!at.estate.is_live(route) && route.address.is_local() == is_local &&

@@ -50,7 +50,7 @@ bool belongs_to_no_database(TripHop const& at, std::optional<BrokerIdentifier> c
 std::span<Route const> matching_routes(TripHop const& at, RoutesOfOneName const& routes) {
     if (!at.identifier()) return routes.all();
     auto const same = routes.with_identifier(*at.identifier());
-    return same.empty() ? routes.without_identifier().all() : same.all();
+    return same.empty() ? routes.without_identifier() : same;
 }
 
 }  // namespace ssbroute::diagnosis

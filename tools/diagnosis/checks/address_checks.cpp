@@ -163,10 +163,15 @@ private:
     }
 
     // A mirror address that is this instance: whether LOOP-1 looks at it is open.
-    void check_mirrors(RouteSet const& set) {
+    void check_mirrors(std::span<Route const> set) {
         std::vector<Route const*> own;
-        for (auto const& route : set.mirrored())
-            if (table_.instance().is_own_address(*route.mirror_address)) own.push_back(&route);
+        for (auto const& route : set)
+            if (route.mirror_address && table_.instance().is_own_address(*route.mirror_address))
+                own.push_back(&route);
+        auto const are_copies = [](Route const* a, Route const* b) {
+            return are_identical(*a, *b) && a->mirror_address == b->mirror_address;
+        };
+        own.erase(std::unique(own.begin(), own.end(), are_copies), own.end());
         if (own.empty()) return;
         findings_.add(
             Kind::own_address, table_, own,
@@ -178,8 +183,8 @@ private:
 
     // A message that would come back by the set: to the service that the set is for; for a set without
     // service name, to a service of the instance that no other route takes, or to none.
-    [[nodiscard]] Message returning(RouteSet const& set) const {
-        Route const& route = set.all().front();
+    [[nodiscard]] Message returning(std::span<Route const> set) const {
+        Route const& route = set.front();
         if (route.remote_service_name)
             return {.to_service_name = *route.remote_service_name,
                     .to_broker_instance = route.broker_instance};
@@ -202,9 +207,9 @@ private:
 };
 
 // See TRANSPORT-2. The names that a TRANSPORT route would take and cannot read an address from.
-std::vector<std::string_view> names_without_address(Table const& table, RouteSet const& set,
+std::vector<std::string_view> names_without_address(Table const& table, std::span<Route const> set,
                                                     KnownServices const& services) {
-    if (auto const& service = set.all()[0].remote_service_name) return {service->text()};
+    if (auto const& service = set[0].remote_service_name) return {service->text()};
     std::vector<std::string_view> result;
     for (auto const& known : services.distinct()) {
         ServiceName const name{std::string(known.name)};

@@ -79,7 +79,7 @@ std::vector<MatchedSet> matched_sets(Table const& table) {
     });
     std::vector<MatchedSet> result;
     for (auto const& set : table.sets()) {
-        Route const& first = set.all().front();
+        Route const& first = set.front();
         if (!first.remote_service_name && first.broker_instance) continue;  // no step matches these
         auto const& service = first.remote_service_name ? *first.remote_service_name : unknown;
         auto routing = table.router.route(service, first.broker_instance);
@@ -111,8 +111,8 @@ Table::Table(Estate const& estate, Server const& of, Database const& whose)
     matched = matched_sets(*this);
 }
 
-std::vector<RouteSet> Table::sets() const {
-    std::vector<RouteSet> result;
+std::vector<std::span<Route const>> Table::sets() const {
+    std::vector<std::span<Route const>> result;
     for (auto const& name : names) result.insert(result.end(), name.sets().begin(), name.sets().end());
     auto const unnamed = live.unnamed().sets();
     result.insert(result.end(), unnamed.begin(), unnamed.end());

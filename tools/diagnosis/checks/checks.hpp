@@ -26,7 +26,7 @@ namespace ssbroute::diagnosis {
 
 /// Routes that match together, and what the rules do with a message that matches them.
 struct MatchedSet {
-    RouteSet set;
+    std::span<Route const> set;
     /// For catch-all routes, the message is for an unknown service. The fallback is filled in if any message
     /// that matches the set can reach it.
     Routing routing;
@@ -61,9 +61,9 @@ struct Table {
     [[nodiscard]] Instance const& instance() const { return owner.instance; }
     [[nodiscard]] bool is_msdb() const { return &database == &owner.instance.msdb(); }
     /// The live routes with neither service name nor identifier.
-    [[nodiscard]] RouteSet last_resort() const { return live.unnamed().without_identifier(); }
+    [[nodiscard]] std::span<Route const> last_resort() const { return live.unnamed().without_identifier(); }
     /// The live routes, in a set for each service name and identifier; those without service name last.
-    [[nodiscard]] std::vector<RouteSet> sets() const;
+    [[nodiscard]] std::vector<std::span<Route const>> sets() const;
     [[nodiscard]] Fault fault(Kind kind, Route const& route) const {
         return {kind, owner.name, database.name, route.name};
     }

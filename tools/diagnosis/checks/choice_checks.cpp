@@ -108,14 +108,16 @@ CREATE ROUTE ToStock2 WITH SERVICE_NAME = 'Stock',
     },
 };
 
-std::optional<ServiceName> const& service_of(RouteSet const& set) { return set.all()[0].remote_service_name; }
+std::optional<ServiceName> const& service_of(std::span<Route const> set) {
+    return set[0].remote_service_name;
+}
 
-std::optional<BrokerIdentifier> const& identifier_of(RouteSet const& set) {
-    return set.all()[0].broker_instance;
+std::optional<BrokerIdentifier> const& identifier_of(std::span<Route const> set) {
+    return set[0].broker_instance;
 }
 
 // "to 'OrderParts'", "to any service".
-std::string to_whom(RouteSet const& set) {
+std::string to_whom(std::span<Route const> set) {
     return service_of(set) ? "to " + in_quotes(service_of(set)->text()) : "to any service";
 }
 
@@ -161,7 +163,7 @@ std::string advice_on_duplicates(Estate const& estate, Table const& table,
 }
 
 // Routes with one address, all of one set.
-void check_one_address(Estate const& estate, Table const& table, RouteSet const& set,
+void check_one_address(Estate const& estate, Table const& table, std::span<Route const> set,
                        std::vector<Route const*> const& routes, Findings& findings) {
     std::unordered_map<std::string, std::vector<Route const*>> by_mirror;
     for (auto const* route : routes) by_mirror[mirror_of(*route)].push_back(route);
@@ -193,11 +195,12 @@ void check_one_address(Estate const& estate, Table const& table, RouteSet const&
 
 // See CHOOSE-0. Routes equal in identifier, service name, address and mirror address are one route; those
 // that differ in mirror address are one as well, and any of them may stand for it.
-void check_identical(Estate const& estate, Table const& table, RouteSet const& set, Findings& findings) {
-    if (!set.has_identical()) return;
+void check_identical(Estate const& estate, Table const& table, std::span<Route const> set,
+                     Findings& findings) {
+    if (std::adjacent_find(set.begin(), set.end(), are_identical) == set.end()) return;
     std::unordered_map<std::string, std::vector<Route const*>> by_address;
-    for (auto const& route : set.all()) by_address[route.address.canonical()].push_back(&route);
-    for (auto const& route : set.all()) {
+    for (auto const& route : set) by_address[route.address.canonical()].push_back(&route);
+    for (auto const& route : set) {
         auto const& identical = by_address.at(route.address.canonical());
         if (identical.front() == &route && identical.size() > 1)
             check_one_address(estate, table, set, identical, findings);
@@ -212,7 +215,7 @@ void check_hidden_by_mirrored(Table const& table, MatchedSet const& matched, Fin
     if (routing.choice.rule != Rule::choose_1) return;
     auto const remote = routing.remote_choice().rule;
     bool const hides_all = remote == Rule::choose_1 || remote == Rule::choose_5;
-    auto const hidden = those(set.all(), [&](Route const& route) {
+    auto const hidden = those(set, [&](Route const& route) {
         return !route.mirror_address && (hides_all || route.address.is_local());
     });
     if (hidden.empty()) return;
@@ -231,7 +234,7 @@ void check_hidden_by_mirrored(Table const& table, MatchedSet const& matched, Fin
 void check_hidden_by_local(Table const& table, MatchedSet const& matched, Findings& findings) {
     if (!matched.routing.stays_local()) return;
     auto const& set = matched.set;
-    auto const hidden = those(set.all(), [](Route const& route) { return !route.address.is_local(); });
+    auto const hidden = those(set, [](Route const& route) { return !route.address.is_local(); });
     if (hidden.empty()) return;
     auto const hiding = pointers(matched.routing.choice.candidates);
     // Without identifier in the route a conversation may bring one that leads nowhere here.
@@ -251,8 +254,8 @@ void check_hidden_by_local(Table const& table, MatchedSet const& matched, Findin
 void check_hidden_by_network(Table const& table, MatchedSet const& matched, Findings& findings) {
     if (matched.routing.stays_local() || matched.routing.remote_choice().rule != Rule::choose_3) return;
     auto const& set = matched.set;
-    auto const hidden = those(
-        set.all(), [](Route const& route) { return route.address.is_transport() && !route.mirror_address; });
+    auto const hidden =
+        those(set, [](Route const& route) { return route.address.is_transport() && !route.mirror_address; });
     if (hidden.empty()) return;
     auto const hiding = matched.routing.remote_routes();
     findings.add(
@@ -287,7 +290,7 @@ void check_load_balancing(Table const& table, MatchedSet const& matched, Finding
                  fmt::format("Routes {} {} have {} addresses and no broker identifier, so the messages of "
                              "one conversation can go to different servers.",
                              listed(routes), to_whom(set), addresses.size()),
-                 set.all()[0].remote_service_name
+                 set[0].remote_service_name
                      ? "Set BROKER_INSTANCE on each route to the service_broker_guid of its target database, "
                        "so that each conversation stays with one database."
                      : "Unless these are redundant forwarders, replace them with a route for each service.");

@@ -57,7 +57,7 @@ void check_dynamic_routing(Table const& table, UtcTime now, Findings& findings) 
     auto const services = waiting_services(table, now);
     if (last_resort.empty() && services.empty()) return;
 
-    auto const hidden = pointers(last_resort.all());
+    auto const hidden = pointers(last_resort);
     auto const what_is_hidden =
         hidden.empty() ? std::string("A broker identifier alone no longer reaches a local service.")
                        : routes_with_verb(hidden, "is", "are") + " tried only while a request is pending.";

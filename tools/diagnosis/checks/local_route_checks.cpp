@@ -118,6 +118,14 @@ std::string databases_listed(std::vector<Database const*> const& databases) {
     return fmt::format("{} {}", inflected(names.size(), "database"), listed(names));
 }
 
+// The LOCAL route of a set, or nullptr. Any others are copies of it, and CHOOSE-1 handles a mirrored one.
+Route const* local_route(std::span<Route const> set) {
+    auto const found = std::find_if(set.begin(), set.end(), [](Route const& route) {
+        return route.address.is_local() && !route.mirror_address;
+    });
+    return found == set.end() ? nullptr : &*found;
+}
+
 std::vector<Database const*> having(Table const& table, ServiceName const& service) {
     auto const hosts = table.targets.databases_with_service(service);
     return {hosts.begin(), hosts.end()};
@@ -136,7 +144,10 @@ std::unordered_map<std::string_view, Database const*> services_of_disabled(Insta
 class LocalRoutesCheck {
 public:
     LocalRoutesCheck(Table const& table, Findings& findings)
-        : table_(table), findings_(findings), services_of_disabled_(services_of_disabled(table.instance())) {}
+        : table_(table),
+          findings_(findings),
+          local_catch_all_(local_route(table.last_resort())),
+          services_of_disabled_(services_of_disabled(table.instance())) {}
 
     void run() {
         for (auto const& name : table_.names) {
@@ -150,11 +161,12 @@ public:
 private:
     // A LOCAL route of a named set leads somewhere if the instance has the service (CHOOSE-2), and, with an
     // identifier, if the database that has it has the service (LOCATE-1).
-    void check_local_set(RouteSet const& set) {
-        if (set.local().empty()) return;
-        auto const& service = *set.all()[0].remote_service_name;
-        auto const& identifier = set.all()[0].broker_instance;
-        auto const routes = pointers(set.local());
+    void check_local_set(std::span<Route const> set) {
+        auto const* local = local_route(set);
+        if (local == nullptr) return;
+        auto const& service = *set[0].remote_service_name;
+        auto const& identifier = set[0].broker_instance;
+        std::vector const routes = {local};
         if (!identifier) return check_presence(routes, service);
 
         auto const* database = table_.instance().database_with_identifier(*identifier);
@@ -240,7 +252,7 @@ private:
     // last-resort route of MATCH-5. It does no harm where LOCAL routes lead to every database with the
     // service.
     void check_hidden_by_identifier(RoutesOfOneName const& name) {
-        if (name.by_identifier().empty() || table_.last_resort().local().empty()) return;
+        if (name.by_identifier().empty() || local_catch_all_ == nullptr) return;
         auto const& service = *name.all()[0].remote_service_name;
         if (is_built_in(service)) return;  // every database has it, and the routes are for that of another
         if (table_.router.route(service).matched_by != Rule::match_3) return;
@@ -256,7 +268,7 @@ private:
             fmt::format("Conversations to {} without a broker identifier use {} instead of {}, "
                         "although the service is also in {}.",
                         in_quotes(service.text()), routes_listed(routes),
-                        listed(pointers(table_.last_resort().local())), databases_listed(hidden)),
+                        listed(std::vector{local_catch_all_}), databases_listed(hidden)),
             "If they should stay on this server, create a LOCAL route with the service name and no "
             "BROKER_INSTANCE.");
         if (routes.size() == 1)
@@ -288,8 +300,8 @@ private:
     // MATCH-2 takes a route that names the service before any last-resort route.
     void check_sent_elsewhere(RoutesOfOneName const& name) {
         auto const set = name.without_identifier();
-        if (set.empty() || !set.local().empty()) return;
-        auto const& service = *set.all()[0].remote_service_name;
+        if (set.empty() || local_route(set) != nullptr) return;
+        auto const& service = *set[0].remote_service_name;
         if (is_built_in(service)) return;  // as above
         auto const here = having(table_, service);
         if (here.empty()) return;
@@ -314,7 +326,7 @@ private:
             if (!is_as_made(**found)) altered(**found);
             return;
         }
-        if (table_.database.name == "master" || !table_.last_resort().local().empty()) return;
+        if (table_.database.name == "master" || local_catch_all_ != nullptr) return;
         if (is_opaque(table_.database)) return;
         if (table_.is_msdb() && exposes_services()) return check_database_mail();
         findings_.add(Kind::auto_created_local_missing, table_, {}, what_is_missing(),
@@ -358,7 +370,7 @@ private:
     [[nodiscard]] bool exposes_services() const {
         return std::any_of(table_.names.begin(), table_.names.end(), [](RoutesOfOneName const& name) {
             return std::any_of(name.sets().begin(), name.sets().end(),
-                               [](RouteSet const& set) { return !set.local().empty(); });
+                               [](std::span<Route const> set) { return local_route(set) != nullptr; });
         });
     }
 
@@ -368,7 +380,7 @@ private:
             return fmt::format(
                 "{} to local services without a route of their own use {}, because there is no LOCAL "
                 "catch-all route.",
-                whose, routes_listed(pointers(table_.last_resort().all())));
+                whose, routes_listed(pointers(table_.last_resort())));
         return fmt::format(
             "{} to local services without a route of their own wait, unless the conversation specifies a "
             "broker identifier (MATCH-6).",
@@ -377,6 +389,7 @@ private:
 
     Table const& table_;
     Findings& findings_;
+    Route const* local_catch_all_;
     std::unordered_map<std::string_view, Database const*> services_of_disabled_;
 };
 

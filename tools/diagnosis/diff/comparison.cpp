@@ -210,7 +210,7 @@ private:
             for (auto const* database : instance->databases_with_service(name.name))
                 if (database->service_broker_guid) insert(*database->service_broker_guid);
         auto const add = [&](RoutesOfOneName const& routes) {
-            for (auto const& set : routes.by_identifier()) insert(*set.all()[0].broker_instance);
+            for (auto const& set : routes.by_identifier()) insert(*set[0].broker_instance);
         };
         for (auto const& table : tables) {
             add(table.named(name.name.text()));

@@ -96,7 +96,7 @@ Routing Router::route(ServiceName const& service, std::optional<BrokerIdentifier
     // The checks route a message for every service. If one of the service's own routes matches, the later
     // steps do not run, so there is no need to scan the catch-all routes each time.
     auto const named = routes_.named(service.text());
-    auto const own = route_among(identifier ? named.with_identifier(*identifier).all() : named.all());
+    auto const own = route_among(identifier ? named.with_identifier(*identifier) : named.all());
     return own.matched_by <= Rule::match_3 ? own : route_among(relevant_routes(routes_, service, identifier));
 }
 
@@ -109,7 +109,7 @@ std::span<Route const> Router::keep(std::span<Route const> routes) const {
     auto const& service = routes.front().remote_service_name;
     auto const& identifier = routes.front().broker_instance;
     auto const named = service ? routes_.named(service->text()) : routes_.unnamed();
-    auto const stored = (identifier ? named.with_identifier(*identifier) : named.without_identifier()).all();
+    auto const stored = identifier ? named.with_identifier(*identifier) : named.without_identifier();
     auto const have_same_name = [](Route const& a, Route const& b) { return a.name == b.name; };
     if (std::equal(routes.begin(), routes.end(), stored.begin(), stored.end(), have_same_name)) return stored;
 

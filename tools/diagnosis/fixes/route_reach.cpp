@@ -31,14 +31,17 @@ public:
                 return live;
         for (auto const& name : spellings) {
             auto const routes = table.named(name.text());
-            if (auto expired = best_of(routes.with_identifier(message_identifier_).all()); expired.route)
+            if (auto expired = best_of(routes.with_identifier(message_identifier_)); expired.route)
                 return expired;
             // A named database is a link of its own, so the routes to others say nothing about it.
-            auto other = best_of(direction_.is_named ? routes.without_identifier().all() : routes.all());
+            auto other = best_of(direction_.is_named ? routes.without_identifier() : routes.all());
             if (other.route) return other;
         }
         if (direction_.from.server == direction_.to.server) return {};
-        return best_of(table.unnamed().without_identifier().without_local().all());
+        std::vector<Route> remote;
+        for (auto const& route : table.unnamed().without_identifier())
+            if (!route.address.is_local()) remote.push_back(route);
+        return best_of(remote);
     }
 
     [[nodiscard]] RouteReach of_route(Route const& route) const {

@@ -280,7 +280,9 @@ std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
 }
 
 bool has_only_assumed_routes(Server const& server, Database const& database) {
-    return database.routes.size() == 1 && !database.routes.unnamed().without_identifier().local().empty() &&
+    return database.routes.size() == 1 &&
+           any_of(database.routes.unnamed().without_identifier(),
+                  [](Route const& one) { return one.address.is_local() && !one.mirror_address; }) &&
            server.assumed(Unknown::routes, database.name) != nullptr;
 }
 

@@ -111,7 +111,7 @@ private:
             if (hop.decision.lookup.table.empty()) continue;
             auto const& routes = estate_.database({hop.server, hop.decision.lookup.table}).routes;
             for (auto const& set : routes.named(blocked.message.to_service_name.text()).by_identifier())
-                if (auto const& one = *set.all()[0].broker_instance; estate_.sites_with(one).empty())
+                if (auto const& one = *set[0].broker_instance; estate_.sites_with(one).empty())
                     found.push_back(one);
         }
         return found;
