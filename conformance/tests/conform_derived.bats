@@ -6,7 +6,7 @@ load conform
 ids() { python3 -c 'import json, sys; print(*(json.loads(line)["id"] for line in sys.stdin), sep="\n")'; }
 
 @test "the Python router conforms to every derived case" {
-    run -0 conform --strict --optional --filter 'derived/*' --impl "$router --answer permitted"
+    run -0 conform --optional --filter 'derived/*' --impl "$router --answer permitted"
     shows ': ([0-9]{5}) cases, \1 conforms$'
 }
 
@@ -88,7 +88,7 @@ FAULTS
     local nothing
     nothing=$(always '{"unsupported": "everything"}')
     { echo 'complete decisions' && grep -vE '^(#|timelines/|errors/)' "$golden/editions/edition-1.txt" | sed 's/^/unsupported /'; } >known.txt
-    run -0 conform --impl "$nothing" --known known.txt --strict
+    run -0 conform --impl "$nothing" --known known.txt
     shows '^[0-9]+ unsupported cases are newer than the list of known failures'
     run -0 conform --impl "$nothing" --update-known known.txt
     [[ $(head -1 known.txt) == 'complete decisions edition '[1-9]* ]]

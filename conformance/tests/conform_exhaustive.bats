@@ -6,7 +6,7 @@ load conform
 slice() { conform --exhaustive --every 5000 --timeout 60 "$@"; }
 
 @test "exhaustive: a correct router passes, with the same output for any number of jobs" {
-    run -0 slice --strict --impl "$router --answer permitted"
+    run -0 slice --impl "$router --answer permitted"
     shows ': 200 cases, 200 conforms$'
     [ "$(slice --impl "$router --answer permitted" --jobs 3)" = "$output" ]
 }

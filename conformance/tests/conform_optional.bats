@@ -9,7 +9,7 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
 @test "routers with lenient and with strict parsers pass every required case" {
     local kind
     for kind in lenient strict; do
-        run -0 conform --strict --timeout 60 --impl "$(other $kind)"
+        run -0 conform --timeout 60 --impl "$(other $kind)"
         shows '^optional cases that differ .*: [0-9]+ '
         shows_not '^differs '
         run -1 values --optional --impl "$(other $kind)"
@@ -37,7 +37,7 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
     shows ' 1 error$'
 }
 
-@test "an optional case does not count for --max-failures or --strict" {
+@test "an optional case does not count for --max-failures, and can be unsupported" {
     run -0 values --max-failures 1 --impl "$(other strict)"
     local only=(--errors --filter errors/second-of-60 --filter errors/no-msdb
         --impl "$router | sed -u '/:60/s/\"error\"/\"unsupported\"/'")
@@ -93,7 +93,7 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
 }
 
 @test "--laws and --exhaustive require optional scenarios only with --optional" {
-    run -0 conform --laws --strict --timeout 60 --impl "$(other strict)"
+    run -0 conform --laws --timeout 60 --impl "$(other strict)"
     run -2 conform --laws --optional --impl "$(other strict)"
     shows 'the catalog cannot hold this value'
     run -0 conform --exhaustive --every 1000 --impl "$(other strict)"

@@ -56,7 +56,7 @@ line_above_passed() {
 
 @test "the case in the help is right, and wrong copies of it get one warning" {
     conform --help | sed -n '/"id": "mine/,/^$/p' >mine.json
-    run -0 conform --cases mine.json --strict --impl "$router"
+    run -0 conform --cases mine.json --impl "$router"
     shows ': 1 case, 1 conforms$'
     shows_not 'warning|This pass'
     for name in first second; do sed "s/delay/drop/; s/no-route/$name/" mine.json; done >wrong.json
@@ -72,7 +72,7 @@ line_above_passed() {
 
 @test "exported cases, and a case that follows another reading, get no warning" {
     "$SSBROUTE" cases --no-derived | python3 -m json.tool --json-lines >cases.json
-    run -0 conform --cases cases.json --strict --impl "${SSBROUTE@Q} serve"
+    run -0 conform --cases cases.json --impl "${SSBROUTE@Q} serve"
     shows_not warning
     one_case '[{"outcome": "delay"}]' '[]'
     run -0 conform --cases corpus --impl "$router --reading absent-service-incoming=delay"

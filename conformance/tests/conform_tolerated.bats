@@ -10,7 +10,7 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
     local harness=(python3 "$root/packaging/suite/harness.py") options counts
     "$SSBROUTE" cases --no-derived | grep -v '"optional"' >cases.jsonl
     for options in rejects-mirror drops-loop 'drops-loop --answer permitted --reading expiry-instant=live'; do
-        run -0 conform --strict --cases cases.jsonl --impl "$(emulator --deviate "$options")"
+        run -0 conform --cases cases.jsonl --impl "$(emulator --deviate "$options")"
         counts=$(grep -oE ' [0-9]+ conforms, .* differs' <<<"$output")
         run -0 "${harness[@]}" cases.jsonl sh -c "$(emulator --deviate "$options")"
         shows "$counts"
@@ -25,7 +25,7 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
 }
 
 @test "fuzz and --exhaustive count tolerated replies" {
-    run -0 "$SSBROUTE" fuzz --strict --seed 1 --cases 300 --impl "$(both)"
+    run -0 "$SSBROUTE" fuzz --seed 1 --cases 300 --impl "$(both)"
     shows '; [0-9]+ tolerated'
     run -1 "$SSBROUTE" fuzz --optional --seed 1 --first --impl "$(both)"
     run -0 conform --exhaustive --every 2000 --impl "$(both)"
@@ -34,7 +34,7 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
 }
 
 @test "--laws skips the checks with a tolerated reply" {
-    run -0 conform --laws --strict --timeout 60 --impl "$(both --answer permitted)"
+    run -0 conform --laws --timeout 60 --impl "$(both --answer permitted)"
     shows '[0-9]+ checks skipped for a tolerated reply'
     run -2 conform --laws --optional --impl "$(both --answer permitted)"
 }

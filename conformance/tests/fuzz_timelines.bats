@@ -16,31 +16,31 @@ exits() {
 }
 
 @test "the judge accepts the simulator's histories of random timelines" {
-    exits 0 fuzz --timelines --strict --seed 1 --cases 300 --impl "'$SSBROUTE' serve --sample 1"
+    exits 0 fuzz --timelines --seed 1 --cases 300 --impl "'$SSBROUTE' serve --sample 1"
     shows '300 timelines asked, 0 answers wrong'
     shows '^level: steps'
     shows_not 'not the preferred'
 }
 
 @test "the judge accepts the Python broker's histories of random timelines" {
-    exits 0 fuzz --timelines --strict --seed 2 --cases 300 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py"
+    exits 0 fuzz --timelines --seed 2 --cases 300 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py"
     shows '300 timelines asked, 0 answers wrong'
 }
 
 @test "the judge accepts combinations of the permitted variations" {
-    exits 0 fuzz --timelines --strict --seed 5 --cases 200 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --vary-randomly"
+    exits 0 fuzz --timelines --seed 5 --cases 200 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --vary-randomly"
     shows '200 timelines asked, 0 answers wrong'
 }
 
 @test "the deliveries level accepts the same combinations" {
-    exits 0 fuzz --timelines --strict --seed 5 --cases 200 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --vary-randomly --deliveries-only"
+    exits 0 fuzz --timelines --seed 5 --cases 200 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --vary-randomly --deliveries-only"
     shows '200 timelines asked, 0 answers wrong'
 }
 
 @test "the judge accepts the deliveries of both implementations" {
-    exits 0 fuzz --timelines --strict --seed 3 --cases 100 --impl "$(edited deliveries none)"
+    exits 0 fuzz --timelines --seed 3 --cases 100 --impl "$(edited deliveries none)"
     shows '^level: deliveries'
-    exits 0 fuzz --timelines --strict --seed 4 --cases 100 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --deliveries-only"
+    exits 0 fuzz --timelines --seed 4 --cases 100 --impl "python3 ${root@Q}/conformance/implementations/python/broker.py --deliveries-only"
     shows '^level: deliveries'
 }
 
@@ -64,8 +64,8 @@ exits() {
     local broker="python3 ${root@Q}/conformance/implementations/python/broker.py" bug
     for bug in sequence-lost-at-failover replies-ignore-the-mirror-address; do
         exits 1 fuzz --timelines --first --seed 1 --impl "$broker --deviate $bug"
-        exits 0 conform --timelines --strict --cases found --impl "$broker"
-        exits 0 conform --timelines --strict --cases found --impl "'$SSBROUTE' serve --sample 1"
+        exits 0 conform --timelines --cases found --impl "$broker"
+        exits 0 conform --timelines --cases found --impl "'$SSBROUTE' serve --sample 1"
     done
 }
 
@@ -102,7 +102,7 @@ exits() {
 @test "a network timeout does not use up the quiet period of random timelines" {
     local broker="python3 ${root@Q}/conformance/implementations/python/broker.py --deliveries-only"
     local slow=(--timelines --network-timeout 700 --profile "$root/spec/profiles/preferred.json")
-    exits 0 fuzz "${slow[@]}" --strict --seed 1 --cases 20 --impl "$broker"
+    exits 0 fuzz "${slow[@]}" --seed 1 --cases 20 --impl "$broker"
     exits 1 fuzz "${slow[@]}" --first --seed 1 --cases 100 --impl "$broker --deviate never-resends"
     exits 1 conform "${slow[@]}" --cases found --impl "$broker --deviate never-resends"
 }
@@ -129,7 +129,7 @@ own_parameters='{"acknowledgements":"at-once","match_again_after":20,"resend_aft
 with_own_timers() { printf "python3 %q --parameters '%s' %s" "$root/conformance/implementations/python/broker.py" "$own_parameters" "$*"; }
 
 @test "declared parameters: every report states them, and shows the timeline as it was sent" {
-    exits 0 conform --timelines --strict --filter '*/second-acknowledgement/*' --impl "$(with_own_timers)" \
+    exits 0 conform --timelines --filter '*/second-acknowledgement/*' --impl "$(with_own_timers)" \
         --report json=own.json --report junit=r.xml --report tap=r.tap --report html=r.html
     grep -qxF "declared parameters: $own_parameters" <<<"$output"
     grep -qxF "# declared parameters: $own_parameters" r.tap
@@ -171,11 +171,11 @@ PYTHON
 }
 
 @test "declared parameters: a fuzzed failure keeps them when it is shrunk, and replays" {
-    exits 0 fuzz --timelines --strict --seed 1 --cases 20 --impl "$(with_own_timers)"
+    exits 0 fuzz --timelines --seed 1 --cases 20 --impl "$(with_own_timers)"
     grep -qxF "declared parameters: $own_parameters" <<<"$output"
     exits 1 fuzz --timelines --first --seed 1 --impl "$(with_own_timers --deviate never-resends)"
     exits 1 conform --timelines --cases found --impl "$(with_own_timers --deviate never-resends)" --report json=r.json
-    exits 0 conform --timelines --strict --cases found --impl "$(with_own_timers)"
+    exits 0 conform --timelines --cases found --impl "$(with_own_timers)"
     python3 - "$own_parameters" found/*.json <<'PYTHON'
 import json, sys
 saved = json.load(open(sys.argv[2]))["timeline"]

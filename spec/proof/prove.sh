@@ -22,7 +22,7 @@ ocamlopt model.mli model.ml driver.ml -o driver
 
 # The adapter answers with an error unless a scenario is valid as Laws.v defines it, so these runs also test that definition.
 # Without a profile, a model that followed another reading would pass as contested.
-conform() { "$program" conform --strict --optional --profile "$sources/../profiles/preferred.json" --impl './adapter.py ./driver' "$@"; }
+conform() { "$program" conform --optional --profile "$sources/../profiles/preferred.json" --impl './adapter.py ./driver' "$@"; }
 conform --derived
 readonly every=20
 conform --exhaustive --every "$every" --jobs "$(nproc)"

@@ -30,16 +30,15 @@ struct CommandHelp {
 // The help lists the commands in this order.
 constexpr std::array command_help = {
     CommandHelp{"conform", for_implementers,
-                "Start with Microsoft's examples\n"
-                "--transcribed --profile preferred --impl 'python3 router.py'\n"
                 "Run the suite against your router\n"
-                "--profile preferred --impl 'python3 router.py'\n"
+                "--impl 'python3 router.py'\n"
+                "Rerun the cases of one rule\n"
+                "--impl 'python3 router.py' --filter EXPIRY-1\n"
+                "Record an unfinished router's failures, for --known\n"
+                "--impl 'python3 router.py' --update-known known-failures.txt\n"
                 "Test conversations over time, and write a report\n"
                 "--timelines --impl ./my-broker --report html=report.html",
-                R"(Without --profile preferred, a router can pass with contested answers, even with
-some that contradict Microsoft's examples.
-
-Your adapter reads one request per line (>), and prints and flushes one reply (<).
+                R"(Your adapter reads one request per line (>), and prints and flushes one reply (<).
 It logs to standard error, cannot use the terminal, and exits at the end of its input.
 A run starts it several times, and the first exchange is always the handshake:
   > {"protocol": 1}
@@ -65,7 +64,8 @@ The five outcomes:
 For a mirrored route, add "mirror_address" to send or forward. Add
 "route_requested": true to delay if the dynamic routing service is asked for a route.
 
-Decline a scenario or "timeline" that you do not support:
+Decline a scenario or "timeline" that you do not support. That fails the run,
+unless --known lists the case:
   < {"id": 2, "unsupported": "mirrored routes"}
 Reject any other request, and keep running, or the run fails:
   > {"id": "x", "unknown_request": {}}
@@ -82,7 +82,7 @@ A file for --cases has one or more cases like this. `ssbroute cases` prints more
 )"},
     CommandHelp{"fuzz", for_implementers,
                 "Compare your router with the oracle for a minute\n"
-                "--profile preferred --impl 'python3 router.py' --time 60"},
+                "--impl 'python3 router.py' --time 60"},
     CommandHelp{"serve", for_implementers,
                 "Answer the requests in a file\n"
                 "< requests.jsonl",
@@ -114,7 +114,7 @@ judged like any other. The log of a passing `conform` run can therefore fail her
                 "Check what your broker recorded, allowing two seconds of latency\n"
                 "--tolerance 2 recorded.json\n"
                 "Check the logs of several instances on a real network\n"
-                "--strict --merge-logs --network-timeout 25 recorded.json"},
+                "--merge-logs --network-timeout 25 recorded.json"},
     CommandHelp{"report", for_implementers,
                 "Combine the reports of two shards\n"
                 "merge shard1.json shard2.json --report junit=all.xml"},

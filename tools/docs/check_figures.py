@@ -29,7 +29,7 @@ def claims(program: str) -> list[str]:
     return [
         f"{NUMBERS[len(files)]} files of rules, about {size} lines",
         f"{entries('routing.md')} rules and {entries('readings.md')} readings",
-        f"{len(golden)} decisions ({len(lines('conform', '--list')):,} with derived cases)",
+        f"{len(golden)} decisions ({len(lines('conform', '--list')):,} with derived and deduplication cases)",
         f"{len(lines('conform', '--list', '--timelines'))} timelines",
         f"{transcribed} decisions are transcribed",
     ]
