@@ -114,14 +114,16 @@ bool is_case(std::string_view case_id) {
 
 std::optional<ShapeResult> measure(std::string_view case_id, Ask const& ask) {
     auto const found = std::find(case_ids().begin(), case_ids().end(), case_id);
-    return measure_shape(static_cast<std::size_t>(found - case_ids().begin()), ask);
-}
-
-std::string identifier_warning(Ask const& ask) {
-    auto const result = measure_shape(shapes.size() - 1, ask);
-    return result && result->is_measured && is_failure(result->judgement.verdict)
-               ? result->judgement.explanation
-               : "";
+    auto const index = static_cast<std::size_t>(found - case_ids().begin());
+    auto result = measure_shape(index, ask);
+    if (shapes.at(index).type != RouteType::picked_identifier || !result || !result->is_measured)
+        return result;
+    // Any shares are permitted for two identifiers, but a wrong answer or a crash is not.
+    auto other = measure_shape(shapes.size() - 1, ask);
+    if (!other || !is_failure(other->judgement.verdict)) return result;
+    if (!other->is_measured) return other;
+    result->warning = std::move(other->judgement.explanation);
+    return result;
 }
 
 }  // namespace ssbroute::conformance::deduplication

@@ -29,12 +29,12 @@ struct ShapeResult {
     OrFault<Response> response;
     /// False if a reply did not take one of the routes.
     bool is_measured = false;
+    /// Says that copies raise the share of their identifier, in the shape `two-identifiers`.
+    std::string warning = {};
 };
 
 /// Runs one of `case_ids()`. Returns nothing if the router answers with a correct set, which shows no shares.
+/// The case `picked-identifier` also runs the shape `two-identifiers`.
 std::optional<ShapeResult> measure(std::string_view case_id, Ask const& ask);
-
-/// Runs the shape `two-identifiers`, which is no case. Returns a warning if the copies raise their share.
-std::string identifier_warning(Ask const& ask);
 
 }  // namespace ssbroute::conformance::deduplication

@@ -40,7 +40,7 @@ struct Shape {
     bool is_incoming = false;
     Layout layout = Layout::adjacent;
 
-    /// Microsoft says that an identifier is picked "arbitrarily", so that shape never fails a run.
+    /// Microsoft says that an identifier is picked "arbitrarily", so its shares never fail a run.
     [[nodiscard]] constexpr bool only_warns() const { return layout == Layout::two_identifiers; }
     [[nodiscard]] constexpr std::size_t addresses_per_side() const {
         return layout == Layout::interleaved ? 2 : 1;

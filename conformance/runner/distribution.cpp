@@ -120,14 +120,13 @@ void run_deduplication_cases(Report& report, std::span<std::string const> case_i
         auto& one = report.cases.emplace_back(shape_report(case_id, *result, options));
         one.position = first_position++;
         one.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - begun).count();
+        if (!result->warning.empty())
+            add_warning(
+                report, result->warning,
+                "A broker identifier with more routes is picked more often, which is permitted (MATCH-3).");
     }
     if (report.cases.empty())
         report.notes.emplace_back("a set of outcomes shows no shares; answer with single outcomes");
-    if (case_ids.size() < deduplication::case_ids().size()) return;
-    if (auto warning = deduplication::identifier_warning(ask); !warning.empty())
-        add_warning(
-            report, std::move(warning),
-            "A broker identifier with more routes is picked more often, which is permitted (MATCH-3).");
 }
 
 }  // namespace ssbroute::conformance

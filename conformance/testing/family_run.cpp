@@ -105,12 +105,10 @@ private:
             auto shape = deduplication::measure(case_id, ask_router).value();
             cases_.emplace_back(generated_case(shape.scenario)).id = case_id;
             replies_.push_back({{}, std::move(shape.judgement)});
+            warning_ += shape.warning;
         }
         for (std::size_t place = 0; place < cases_.size(); ++place)
             status_.cases.push_back({cases_[place].id, replies_[place].worst.verdict});
-        // This shape is no case, so it runs with the last one.
-        if (ids.back() == deduplication::case_ids().back())
-            warning_ = deduplication::identifier_warning(ask_router);
     }
 
     void ask(SampleRequest request) {

@@ -84,6 +84,13 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     run -2 conform --deduplication --impl "$router" --timelines
 }
 
+@test "a crash on the tables with two identifiers fails picked-identifier" {
+    local one_identifier=(--filter deduplication/picked-identifier)
+    run -0 conform "${one_identifier[@]}" --impl "tee requests.jsonl | $router"
+    run -1 conform "${one_identifier[@]}" --impl "sed -u $(($(wc -l <requests.jsonl) - 5))q | $router"
+    shows '^crash deduplication/picked-identifier'
+}
+
 @test "the first shard of a run has the shapes, and filters select them by id or rule" {
     shapes() { conform --list --no-derived "$@" | grep -c ^deduplication/; }
     [ "$(shapes)" -eq 11 ]
