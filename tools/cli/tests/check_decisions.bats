@@ -173,8 +173,9 @@ record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' 
     for name in preferred literal reported; do
         run ssbroute conform --cases group.json --impl "${SSBROUTE@Q} serve --profile $name" --profile "$name" --report json=report.json
         [ "$status" -eq 0 ]
-        python3 -c 'import json, sys; assert json.load(open("report.json"))["declared"] == json.load(sys.stdin)["readings"]' \
-            <"$BATS_TEST_DIRNAME/../../../spec/profiles/$name.json"
+        python3 -c 'import json, sys
+default, named = (json.load(open(path))["readings"] for path in sys.argv[1:])
+assert json.load(open("report.json"))["declared"] == default | named' "$BATS_TEST_DIRNAME"/../../../spec/profiles/{default,"$name"}.json
     done
     mkdir reported
     run -0 ssbroute fuzz --seed 1 --cases 1 --impl "${SSBROUTE@Q} serve --profile reported" --profile reported
