@@ -1,6 +1,7 @@
 // "Over time": state machines driven by chance, and small networks.
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <set>
@@ -10,6 +11,7 @@
 #include <vector>
 
 #include "conformance/generation/timelines/networks.hpp"
+#include "conformance/generation/timelines/timelines.hpp"
 #include "delivery/rules/acknowledgement.hpp"
 #include "delivery/rules/dynamic_routing.hpp"
 #include "delivery/rules/order.hpp"
@@ -221,6 +223,24 @@ PROPERTY(WhatIsIndependentMayBeToldInAnyOrder, "", at_least(20)) {
     });
     interest.when(history != before);
     REQUIRE_EQ(verdict_on(timeline, history), "permitted");
+}
+
+PROPERTY(LogsJoinedInAnyOrderOfInstancesArePermitted, "", at_least(40)) {
+    auto dice = any_dice();
+    auto parts = draw_timeline(dice).parts();
+    // A resend within the tolerance makes the order ambiguous.
+    if (dice.percent(50)) parts.parameters.resend_after = {1, 64};
+    auto const timeline = built(std::move(parts));
+    auto const history = drawn_from(timeline, dice.below(1000));
+    History logs;
+    for (auto rest = timeline.instances(); !rest.empty();) {
+        auto const next = rest.begin() + static_cast<std::ptrdiff_t>(dice.below(rest.size()));
+        std::copy_if(history.begin(), history.end(), std::back_inserter(logs),
+                     [&](Observation const& one) { return one.instance == next->name; });
+        rest.erase(next);
+    }
+    interest.when(logs != history);
+    REQUIRE_EQ(merged_verdict_on(timeline, logs), "permitted");
 }
 
 PROPERTY(TheApplicationGetsEachMessageOnceAndInOrder, "ORDER-1", at_least(30)) {

@@ -121,6 +121,7 @@ public:
             return {Verdict::violates,
                     "the rules permit this history, but the case lists only others, and "
                     "one of those breaks a rule"};
+        if (found.is_undecided) return {Verdict::unsupported, found.reason};
         auto const pointer = given.is_whole_set ? fmt::format("/histories/{}", index) : "/history";
         return {Verdict::violates, words_of(found, history, pointer),
                 found.rules.empty() ? std::string_view() : found.rules.front(),
@@ -201,6 +202,7 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
         if (match.fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
         if (by_readings && by_readings->verdict != Verdict::violates) return *by_readings;
         auto violation = permitted.violation(given);
+        if (violation.verdict == Verdict::unsupported) return violation;
         if (by_readings && !violation.wrong_step) return *by_readings;
         // Only a reading that the profile excludes permits it.
         if (by_readings) violation.explanation = by_readings->explanation + "; " + violation.explanation;

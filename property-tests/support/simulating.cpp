@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "delivery/judge/judge.hpp"
+#include "delivery/judge/order_search.hpp"
 #include "delivery/timeline/observation_words.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
@@ -31,6 +32,18 @@ std::vector<History>& record_timeline(Timeline const& timeline, std::string cons
     });
     // cppcheck-suppress returnReference ; the recorded input shares ownership until the run ends
     return *histories;
+}
+
+void record_recording(std::string const& command, Timeline const& timeline, History const& history) {
+    current_run().add_input([=] {
+        return replay_command(command, {},
+                              {{"timeline", formats::write_timeline(timeline)},
+                               {"history", formats::write_history(history, formats::Account::observable)}});
+    });
+}
+
+std::string verdict_text(Check const& result) {
+    return result.verdict == Check::Verdict::permitted ? "permitted" : "rejected: " + result.reason;
 }
 
 }  // namespace
@@ -77,13 +90,13 @@ Histories all_histories(Timeline const& timeline, ProfileOverTime const& profile
 }
 
 std::string verdict_on(Timeline const& timeline, History const& history) {
-    current_run().add_input([=] {
-        return replay_command("check-history", {},
-                              {{"timeline", formats::write_timeline(timeline)},
-                               {"history", formats::write_history(history, formats::Account::observable)}});
-    });
-    auto const result = check(timeline, {}, history);
-    return result.verdict == Check::Verdict::permitted ? "permitted" : "rejected: " + result.reason;
+    record_recording("check-history", timeline, history);
+    return verdict_text(check(timeline, {}, history));
+}
+
+std::string merged_verdict_on(Timeline const& timeline, History const& logs) {
+    record_recording("check-history --merge-logs", timeline, logs);
+    return verdict_text(judge_logs(timeline, {}, logs, {}, search_budget(logs.size())).check);
 }
 
 Times times_of(History const& history, std::string const& message, ObservationKind kind, Part part) {

@@ -45,6 +45,8 @@ History drawn_from(Timeline const& timeline, std::uint64_t seed, ProfileOverTime
 Histories all_histories(Timeline const& timeline, ProfileOverTime const& profile = {}, Bounds bounds = {});
 /// The judge's verdict: `permitted`, or else its reason.
 std::string verdict_on(Timeline const& timeline, History const& history);
+/// The same for `check-history --merge-logs`.
+std::string merged_verdict_on(Timeline const& timeline, History const& logs);
 
 using Times = std::vector<UtcTime>;
 

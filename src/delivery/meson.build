@@ -23,6 +23,7 @@ delivery_library = static_library(
         'judge/obligations.cpp',
         'judge/omitted_arrivals.cpp',
         'judge/omitted_retries.cpp',
+        'judge/order_search.cpp',
         'judge/partner_log.cpp',
         'judge/paths.cpp',
         'judge/request_log.cpp',

@@ -11,6 +11,7 @@
 #include "cli/text/recording_report.hpp"
 #include "conformance/timelines/history_hints.hpp"
 #include "delivery/judge/log_merge.hpp"
+#include "delivery/judge/order_search.hpp"
 #include "formats/json/decision_log.hpp"
 #include "formats/json/own_formats.hpp"
 #include "formats/json/timelines/recording_json.hpp"
@@ -77,17 +78,12 @@ Expected<Recording> judge_merged(std::istream& stream, delivery::ProfileOverTime
     };
     if (auto const read = formats::read_recording(stream, {start, keep}); !read)
         return tl::unexpected(read.error());
-    auto const order = delivery::judge::causal_order({*recording.timeline, options.timing}, logs);
-    delivery::Judge checker(*recording.timeline, profile, options);
-    for (auto const position : order)
-        if (!checker.accept_step(logs[position])) break;
+    auto const result =
+        judge_logs(*recording.timeline, profile, logs, options, delivery::search_budget(logs.size()));
     auto& judged = recording.judged;
-    judged = {checker.finish(), checker.coverage()};
-    if (judged.check.verdict == Check::Verdict::not_permitted) {
-        judged.check.place = order[judged.check.place];
-        judged.wrong = logs[judged.check.place];
-    }
-    recording.work = checker.work();
+    judged = {result.check, result.coverage};
+    if (judged.check.verdict == Check::Verdict::not_permitted) judged.wrong = logs[judged.check.place];
+    recording.work = result.work;
     return recording;
 }
 
@@ -140,6 +136,7 @@ ExitStatus CheckHistory::run() const {
     auto const recording = judge(**input, *profile, judge_);
     if (!recording) return complain(formats::in_source({file_, ""}, refusal_of(file_, recording.error())));
     auto const& judged = recording->judged;
+    if (judged.check.is_undecided) return complain({file_, judged.check.reason});
     Output output;
     // The search for hints can take longer than the verdict did.
     if (!json_) output.write(recording_text(judged, judge_));

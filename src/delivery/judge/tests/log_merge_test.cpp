@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 #include <vector>
 
+#include "delivery/judge/order_search.hpp"
 #include "delivery/judge/tests/fixture.hpp"
 
 namespace ssbroute::validator_test {
@@ -14,6 +15,18 @@ public:
     [[nodiscard]] std::vector<std::size_t> order(History const& logs) const {
         auto const timeline = Timeline::create(parts).value();
         return judge::causal_order({timeline, timing}, logs);
+    }
+    [[nodiscard]] Check searched(History const& logs, Level level = Level::steps,
+                                 std::size_t budget = 10'000) const {
+        return judge_logs(Timeline::create(parts).value(), profile, logs, {timing, level}, budget).check;
+    }
+
+    // The shop sends m to the store and n to the spare, which both are the principal.
+    History sends_to_two_principals() {
+        set_up({route_to("store"), route("Other").to("OrderParts").at(address_of("spare"))},
+               {send(5, "m"), send(5, "n")});
+        parts.instances[at_spare].mirrored_databases = {{"Parts", MirrorRole::principal}};
+        return {step(5, "shop", "m", Kind::send, "store"), step(5, "shop", "n", Kind::send, "spare")};
     }
 };
 
@@ -73,6 +86,51 @@ TEST_F(LogMergeTest, PutsAnAcknowledgementAfterTheArrivalAtTheOtherPrincipal) {
     set_up({mirrored_route()}, {send(5, "m")});
     parts.instances[at_spare].mirrored_databases = {{"Parts", MirrorRole::principal}};
     EXPECT_THAT(order({answer(4, "spare", Kind::send, "shop"), delivery(5)}), ElementsAre(1, 0));
+}
+
+TEST_F(LogMergeTest, SearchesTheOrderOfDeliveriesAtTwoPrincipals) {
+    auto const logs =
+        joined({sends_to_two_principals(), {step(5, "spare", "n", Kind::deliver, "Parts"), delivery(5)}});
+    for (auto const level : {Level::steps, Level::deliveries})
+        EXPECT_EQ(searched(logs, level).verdict, Check::Verdict::permitted);
+}
+
+TEST_F(LogMergeTest, RejectsAStepThatNoOrderPermitsAtItsPositionInTheLogs) {
+    auto const found =
+        searched(joined({{step(5, "spare", "n", Kind::deliver, "Parts")}, sends_to_two_principals()}));
+    EXPECT_EQ(found.verdict, Check::Verdict::not_permitted);
+    EXPECT_EQ(found.place, 0U);
+    EXPECT_FALSE(found.is_undecided);
+}
+
+TEST_F(LogMergeTest, CannotTellPastTheBudget) {
+    auto const logs =
+        joined({sends_to_two_principals(), {step(5, "spare", "n", Kind::deliver, "Parts"), delivery(5)}});
+    auto const found = searched(logs, Level::steps, 1);
+    EXPECT_TRUE(found.is_undecided);
+    EXPECT_THAT(found.reason, StartsWith("cannot tell whether /history/2 is permitted"));
+}
+
+TEST_F(LogMergeTest, SearchesTheOrderOfResentCopiesInALoop) {
+    set_up({route_to("hub")}, {send(0, "m"), end(9)});
+    parts.parameters.resend_after = {1, 1, 60};
+    parts.parameters.forward_limit = 3;
+    parts.instances[at_hub] = forwarder("hub", {route_to("spare")});
+    parts.instances[at_spare] = forwarder("spare", {route_to("hub")});
+    History shop;
+    History hub;
+    History spare;
+    for (Seconds second = 0; second < 3; ++second) {
+        shop.push_back(step(second, "shop", "m", Kind::send, "hub"));
+        hub.insert(hub.end(), 2, step(second, "hub", "m", Kind::forward, "spare"));
+        spare.push_back(step(second, "spare", "m", Kind::forward, "hub"));
+        spare.push_back(step(second, "spare", "m", Kind::discard, "forward count"));
+    }
+    EXPECT_EQ(searched(joined({hub, shop, spare})).verdict, Check::Verdict::permitted);
+    hub.push_back(hub.back());
+    auto const found = searched(joined({hub, shop, spare}), Level::steps, search_budget(0));
+    EXPECT_EQ(found.verdict, Check::Verdict::not_permitted);
+    EXPECT_FALSE(found.is_undecided);
 }
 
 }  // namespace
