@@ -62,8 +62,10 @@ public:
             return;
         }
         auto drawn = draw_(seed_of(number));
+        auto [judgement, evidence] = drawn.assess(options_.declared, answer, stop_);
+        // The assessment may have been cut short.
+        if (!is_failure(judgement.verdict) && stop_.requested()) return;
         result_.asked = std::max(result_.asked, number + 1);
-        auto [judgement, evidence] = drawn.assess(options_.declared, answer);
         if (judgement.verdict == Verdict::unsupported) ++result_.unsupported;
         if (judgement.verdict == Verdict::differs) ++result_.tolerated;
         if (judgement.verdict == Verdict::contested) ++result_.contested;
@@ -155,7 +157,7 @@ private:
         if (!answer && answer.error().is_about_previous) answer = shrinker_.ask(text);
         if (answer && !*answer) return false;  // stopped
         auto const response = answer.map([](std::optional<Response> const& given) { return *given; });
-        auto judgement = candidate.assess(options_.declared, response).judgement;
+        auto judgement = candidate.assess(options_.declared, response, stop_).judgement;
         if (judgement.verdict != failure.judgement.verdict ||
             judgement.violated_rule != failure.judgement.violated_rule ||
             (judgement.some_reading_permits && !failure.judgement.some_reading_permits))

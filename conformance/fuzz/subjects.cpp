@@ -28,7 +28,8 @@ FuzzedScenario FuzzedScenario::draw(std::uint64_t seed, Conventions conventions)
 
 std::string FuzzedScenario::question() const { return formats::to_line(request_json(parts())); }
 
-Assessment FuzzedScenario::assess(PartialProfile const& declared, OrFault<Response> const& answer) const {
+Assessment FuzzedScenario::assess(PartialProfile const& declared, OrFault<Response> const& answer,
+                                  Stop const& /*stop*/) const {
     return conformance::assess(parts().built(), declared, answer, conventions);
 }
 
@@ -78,12 +79,13 @@ FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed, DeclaredParameters const
 
 std::string FuzzedTimeline::question() const { return formats::to_line(formats::write_timeline(timeline)); }
 
-Assessment FuzzedTimeline::assess(PartialProfile const& declared, OrFault<Response> const& answer) const {
+Assessment FuzzedTimeline::assess(PartialProfile const& declared, OrFault<Response> const& answer,
+                                  Stop const& stop) const {
     if (!answer) return {judge_lost_history(answer.error()), std::nullopt};
     auto judgement =
-        judge(formats::GoldenTimeline{"", "", "", timeline, {}, {}, {}, {}}, *answer, declared, timing);
+        judge(formats::GoldenTimeline{"", "", "", timeline, {}, {}, {}, {}}, *answer, declared, timing, stop);
     if (judgement.verdict > Verdict::contested) return {std::move(judgement), std::nullopt};
-    return {std::move(judgement), reading_fit(timeline, *answer, timing).evidence()};
+    return {std::move(judgement), reading_fit(timeline, *answer, timing, stop).evidence()};
 }
 
 std::vector<FuzzedTimeline> FuzzedTimeline::simpler() const {

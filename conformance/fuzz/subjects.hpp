@@ -22,7 +22,8 @@ struct FuzzedScenario {
     static FuzzedScenario draw(std::uint64_t seed, Conventions conventions);
     [[nodiscard]] generation::ScenarioParts parts() const { return drawn.parts(); }
     [[nodiscard]] std::string question() const;
-    [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;
+    [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer,
+                                    Stop const& stop) const;
     [[nodiscard]] std::vector<FuzzedScenario> simpler() const;
     /// The rules that distinguish this failure from others with the same verdict.
     [[nodiscard]] std::vector<std::string_view> rules(Judgement const& judgement) const;
@@ -41,7 +42,8 @@ struct FuzzedTimeline {
     static FuzzedTimeline draw(std::uint64_t seed, DeclaredParameters const& parameters,
                                delivery::Timing timing);
     [[nodiscard]] std::string question() const;
-    [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer) const;
+    [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer,
+                                    Stop const& stop) const;
     [[nodiscard]] std::vector<FuzzedTimeline> simpler() const;
     [[nodiscard]] static std::vector<std::string_view> rules(Judgement const& judgement);
     [[nodiscard]] std::string size() const;

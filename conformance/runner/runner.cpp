@@ -41,8 +41,8 @@ class Questions {
 public:
     using Number = std::size_t;
 
-    Questions(std::span<SelectedCase const> cases, RunOptions const& options)
-        : cases_(cases), options_(options), answers_(cases.size() * options.repeat) {}
+    Questions(std::span<SelectedCase const> cases, RunOptions const& options, Stop const& stop)
+        : cases_(cases), options_(options), stop_(stop), answers_(cases.size() * options.repeat) {}
 
     // Each job calls this from its own thread. The job that starts a sequence gets all of its cases.
     std::optional<Number> next() {
@@ -55,6 +55,7 @@ public:
     [[nodiscard]] std::string question(Number number) const { return asked(number).question(); }
     void put(Number number, OrFault<Response> what, double seconds) {
         auto judgement = judge(number, what);
+        if (judgement.verdict == Verdict::unsupported && stop_.requested()) return;  // cut short
         std::lock_guard const lock(mutex_);
         auto& kept = answers_[number];
         if (!kept) ++done_;
@@ -94,6 +95,7 @@ private:
 
     std::span<SelectedCase const> cases_;
     RunOptions const& options_;
+    Stop const& stop_;
     std::mutex mutex_;
     std::vector<std::optional<Answer>> answers_;  // all repetitions of a case behind each other
     RequestQueue queue_;
@@ -213,9 +215,9 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
     auto report = empty_report(cases, options);
     report.implementation = std::move(self_checks->implementation);
     report.checks = std::move(self_checks->checks);
-    for (auto const& one : cases) one.suite_case->adapt_to(report.implementation.parameters);
+    for (auto const& one : cases) one.suite_case->adapt_to(report.implementation.parameters, stop);
 
-    Questions questions(cases, options);
+    Questions questions(cases, options, stop);
     run_jobs(questions, options, stop, watch);
     for (std::size_t i = 0; i < cases.size(); ++i)
         if (auto one = report_of(cases[i], questions.answers_to(i))) report.cases.push_back(std::move(*one));

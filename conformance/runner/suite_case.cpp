@@ -19,6 +19,8 @@ namespace {
 
 using formats::OrderedJson;
 
+constexpr Stop never_stopped;
+
 template <typename Rules>
 std::vector<std::string_view> ids_of(Rules const& rules) {
     std::vector<std::string_view> ids;
@@ -137,9 +139,11 @@ TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile
       golden_(under(declared, adapted(golden, {}, timing))),
       declared_(declared),
       conventions_(conventions),
-      timing_(timing) {}
+      timing_(timing),
+      stop_(&never_stopped) {}
 
-void TimelineCase::adapt_to(DeclaredParameters const& parameters) {
+void TimelineCase::adapt_to(DeclaredParameters const& parameters, Stop const& stop) {
+    stop_ = &stop;
     if (parameters == parameters_) return;
     parameters_ = parameters;
     golden_ = under(declared_, adapted(original_, parameters, timing_));
@@ -148,7 +152,7 @@ void TimelineCase::adapt_to(DeclaredParameters const& parameters) {
 std::string TimelineCase::question() const { return formats::to_line(OrderedJson(golden_.timeline_json)); }
 
 Judgement TimelineCase::judge(Response const& response) const {
-    auto judgement = conformance::judge(golden_, response, declared_, timing_);
+    auto judgement = conformance::judge(golden_, response, declared_, timing_, *stop_);
     if (conventions_ == Conventions::required) return judgement;
     for (auto const& setup : golden_.timeline.instances())
         for (auto const& reply : tolerated_replies(setup.instance, {}, declared_.answers))
@@ -159,7 +163,9 @@ Judgement TimelineCase::judge(Response const& response) const {
 Judgement TimelineCase::judge(Fault const& fault) const { return judge_lost_history(fault); }
 
 std::optional<Evidence> TimelineCase::evidence(Response const& response) const {
-    return reading_fit(golden_.timeline, response, timing_).evidence();
+    auto const fit = reading_fit(golden_.timeline, response, timing_, *stop_);
+    if (stop_->requested()) return std::nullopt;
+    return fit.evidence();
 }
 
 CaseReport TimelineCase::report() const {
@@ -183,7 +189,7 @@ bool TimelineCase::contradicts_oracle() const {
 bool TimelineCase::needs_profile(Response const& response, Verdict verdict) const {
     if (declared_.answers == 0 || verdict == Verdict::differs) return false;
     auto const as_listed = adapted(original_, parameters_, timing_);
-    return is_failure(conformance::judge(as_listed, response, declared_, timing_).verdict);
+    return is_failure(conformance::judge(as_listed, response, declared_, timing_, *stop_).verdict);
 }
 
 // ---- errors

@@ -22,8 +22,9 @@ namespace ssbroute::conformance {
 /// Several threads may ask one case at a time.
 class SuiteCase {
 public:
-    /// Adapts the case to an implementation's handshake, before that implementation is asked.
-    virtual void adapt_to(DeclaredParameters const& /*parameters*/) {}
+    /// Adapts the case to an implementation's handshake, before that implementation is asked. `stop` ends a
+    /// long judgment, and must outlive the case.
+    virtual void adapt_to(DeclaredParameters const& /*parameters*/, Stop const& /*stop*/) {}
     /// The scenario or timeline, as JSON on one line.
     [[nodiscard]] virtual std::string question() const = 0;
     [[nodiscard]] virtual Judgement judge(Response const& response) const = 0;
@@ -96,7 +97,7 @@ public:
     TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
                  Conventions conventions = Conventions::optional, delivery::Timing timing = {});
 
-    void adapt_to(DeclaredParameters const& parameters) override;
+    void adapt_to(DeclaredParameters const& parameters, Stop const& stop) override;
     [[nodiscard]] std::string question() const override;
     [[nodiscard]] std::string_view convention() const override {
         return is_users_own ? original_.convention : generation::convention_of(golden_.timeline);
@@ -115,6 +116,7 @@ private:
     PartialProfile declared_;
     Conventions conventions_;
     delivery::Timing timing_;
+    Stop const* stop_;
 };
 
 /// An input that has to be refused, or a control that must not be. `input` must live as long as this.

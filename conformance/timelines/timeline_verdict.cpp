@@ -100,14 +100,15 @@ public:
     // Without a list, the rules alone decide. If a list has a history that they do not permit, only the list
     // counts.
     PermittedHistories(delivery::Timeline const& timeline, Listed const& listed,
-                       ProfileOverTime const& profile, Timing timing)
-        : timeline_(&timeline), listed_(&listed), profile_(&profile), timing_(timing) {}
+                       ProfileOverTime const& profile, Timing timing, Stop const& stop)
+        : timeline_(&timeline), listed_(&listed), profile_(&profile), timing_(timing), stop_(&stop) {}
 
     [[nodiscard]] Match match(GivenHistories const& given) const {
         if (given.histories.empty() || first_wrong(given) != given.histories.size()) return {Fit::wrong};
         if (!given.is_whole_set) return {Fit::right};
         if (!listed_->empty()) return {includes(given, *listed_) ? Fit::right : Fit::part};
-        auto const found = delivery::explore(*timeline_, *profile_);
+        auto const found =
+            delivery::explore(*timeline_, *profile_, {.is_canceled = [this] { return stop_->requested(); }});
         if (!includes(given, found.histories)) return {Fit::part};
         if (found.end == delivery::Histories::End::complete) return {Fit::right};
         return {.fit = Fit::part, .is_unchecked = true};
@@ -130,7 +131,12 @@ public:
 
 private:
     [[nodiscard]] delivery::Check check(History const& history, delivery::JudgeOptions options) const {
-        return delivery::check(*timeline_, *profile_, history, options);
+        delivery::Judge judge(*timeline_, *profile_, options);
+        for (auto const& step : history) {
+            if (stop_->requested()) return {delivery::Check::Verdict::incomplete};
+            if (!judge.accept_step(step)) break;
+        }
+        return judge.finish();
     }
 
     [[nodiscard]] bool rules_permit(History const& history, delivery::JudgeOptions options) const {
@@ -175,27 +181,30 @@ private:
     Listed const* listed_;
     ProfileOverTime const* profile_;
     Timing timing_;
+    Stop const* stop_;
 };
 
 Judgement judge_histories(GoldenTimeline const& golden, Response const& response,
-                          PartialProfile const& declared, Timing timing, std::string const& explanation) {
+                          PartialProfile const& declared, Timing timing, Stop const& stop,
+                          std::string const& explanation) {
     auto const given = GivenHistories::of(response);
     auto const profile = profile_over_time(declared.answers);
-    PermittedHistories const permitted(golden.timeline, golden.permitted, profile, timing);
+    PermittedHistories const permitted(golden.timeline, golden.permitted, profile, timing, stop);
     auto const match = permitted.match(given);
     if (match.fit == Fit::right) return {Verdict::conforms, explanation};
     if (match.is_unchecked) return unchecked_set();
-    auto const fits = reading_fit(golden.timeline, response, timing);
+    auto const fits = reading_fit(golden.timeline, response, timing, stop);
     for (auto const& other : golden.otherwise)
-        if (PermittedHistories(golden.timeline, other.permitted, other.profile, timing).match(given).fit ==
-            Fit::right)
+        if (PermittedHistories(golden.timeline, other.permitted, other.profile, timing, stop)
+                .match(given)
+                .fit == Fit::right)
             return contested_under({answers_in(other.profile), answers_in(other.profile)}, fits, declared,
                                    explanation);
     auto by_readings = judge_by_readings(fits, declared, explanation);
     if (by_readings && by_readings->verdict == Verdict::contested) return *by_readings;
     if (auto const other = fits.nearest(Fit::part, declared, declared.answers); other && other->fixed != 0) {
         auto const changed = profile_over_time(declared.answers ^ other->fixed);
-        if (PermittedHistories(golden.timeline, {}, changed, timing).match(given).is_unchecked)
+        if (PermittedHistories(golden.timeline, {}, changed, timing, stop).match(given).is_unchecked)
             return unchecked_set();
     }
     auto const failure = [&]() -> Judgement {
@@ -230,20 +239,25 @@ GoldenTimeline under(PartialProfile const& declared, GoldenTimeline golden) {
     return golden;
 }
 
-ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response, Timing timing) {
+ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response, Timing timing,
+                       Stop const& stop) {
     Listed const none;
     return ReadingFit::explore([&](ProfileOverTime const& profile) {
-        return PermittedHistories(timeline, none, profile, timing).match(GivenHistories::of(response)).fit;
+        return PermittedHistories(timeline, none, profile, timing, stop)
+            .match(GivenHistories::of(response))
+            .fit;
     });
 }
 
 Judgement judge(GoldenTimeline const& golden, Response const& response, PartialProfile const& declared,
-                Timing timing) {
+                Timing timing, Stop const& stop) {
     auto const explanation = fmt::format("{}, got {}", expected_history, text(response));
     if (std::holds_alternative<Unsupported>(response)) return {Verdict::unsupported, explanation};
     if (std::holds_alternative<Refused>(response)) return {Verdict::error, explanation};
     if (GivenHistories::of(response).histories.empty()) return {Verdict::garbage, explanation};
-    return judge_histories(golden, response, declared, timing, explanation);
+    auto judgement = judge_histories(golden, response, declared, timing, stop, explanation);
+    if (stop.requested()) return {Verdict::unsupported, "not judged, because the run was interrupted"};
+    return judgement;
 }
 
 Judgement judge_lost_history(Fault const& fault) {

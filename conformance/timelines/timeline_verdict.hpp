@@ -11,13 +11,14 @@ namespace ssbroute::conformance {
 /// The case with the histories that are permitted under the declared readings.
 formats::GoldenTimeline under(PartialProfile const& declared, formats::GoldenTimeline golden);
 
-/// The readings under which the rules permit the response.
-ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response, delivery::Timing timing);
+/// The readings under which the rules permit the response. The result is unusable once `stop` is requested.
+ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response, delivery::Timing timing,
+                       Stop const& stop = {});
 
 /// A history conforms if the case lists it or the rules permit it, at the level of the response.
-/// `golden` is the case `under` the declared readings.
+/// `golden` is the case `under` the declared readings. `stop` ends the work, with the verdict `unsupported`.
 Judgement judge(formats::GoldenTimeline const& golden, Response const& response,
-                PartialProfile const& declared = {}, delivery::Timing timing = {});
+                PartialProfile const& declared = {}, delivery::Timing timing = {}, Stop const& stop = {});
 Judgement judge_lost_history(Fault const& fault);
 
 }  // namespace ssbroute::conformance

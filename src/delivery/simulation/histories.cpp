@@ -26,15 +26,16 @@ public:
         friend bool operator==(Edge const&, Edge const&) = default;
     };
 
-    Graph(Network const& network, ProfileOverTime const& profile, std::size_t most)
-        : network_(network), profile_(profile), most_(most) {}
+    Graph(Network const& network, ProfileOverTime const& profile, Bounds const& bounds)
+        : network_(network), profile_(profile), bounds_(bounds) {}
 
     Histories::End build() {
         static_cast<void>(place_of(network_.start()));
         for (std::size_t node = 0; node < edges_.size(); ++node) {
             auto const state = std::exchange(states_[node], {}).value();
             if (!run_to_choice(node, state) && !branch(node, state)) return Histories::End::too_many_ways;
-            if (size() > most_) return Histories::End::too_many_states;
+            if (size() > bounds_.states) return Histories::End::too_many_states;
+            if (bounds_.is_canceled && bounds_.is_canceled()) return Histories::End::canceled;
         }
         return Histories::End::complete;
     }
@@ -51,7 +52,8 @@ private:
         History happened;
         Listener const record = [&](Observation const& one) { happened.push_back(one); };
         std::size_t steps = 0;
-        while (size() + steps <= most_ && network_.step(state, arbiter, record) && !arbiter.has_choice())
+        while (size() + steps <= bounds_.states && network_.step(state, arbiter, record) &&
+               !arbiter.has_choice())
             ++steps;
         bool const is_end = !arbiter.has_choice();
         if (steps == 0) {
@@ -105,7 +107,7 @@ private:
 
     Network const& network_;
     ProfileOverTime const& profile_;
-    std::size_t most_;
+    Bounds const& bounds_;
     std::size_t passed_states_ = 0;  // within the edges
     std::unordered_map<std::string, std::size_t> places_;
     std::vector<std::vector<Edge>> edges_;
@@ -166,10 +168,10 @@ private:
 
 }  // namespace
 
-Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Bounds bounds,
+Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Bounds const& bounds,
                   Statuses statuses) {
     Network const network(timeline, profile, statuses);
-    Graph graph(network, profile, bounds.states);
+    Graph graph(network, profile, bounds);
     Histories result;
     result.end = graph.build();
     result.states = graph.size();

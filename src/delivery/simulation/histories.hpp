@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <vector>
 
@@ -16,6 +17,8 @@ namespace ssbroute::delivery {
 struct Bounds {
     std::size_t states = 100'000;
     std::size_t histories = 1'000;
+    /// If set, it is polled, and ends the exploration by returning true.
+    std::function<bool()> is_canceled = {};
 };
 
 /// What exploring found, and whether a bound stopped it.
@@ -25,14 +28,14 @@ struct Histories {
     /// The states visited. Equal states are merged only where there is a choice.
     std::size_t states = 0;
     /// `too_many_ways`: one routing decision exceeds `Limits::ways`.
-    enum class End : std::uint8_t { complete, too_many_states, too_many_histories, too_many_ways };
+    enum class End : std::uint8_t { complete, too_many_states, too_many_histories, too_many_ways, canceled };
     End end = End::complete;
     /// One for each history.
     std::vector<Backlog> backlogs = {};
 };
 
 /// Every permitted history, in the order of the choices that lead there.
-Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Bounds bounds = {},
+Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Bounds const& bounds = {},
                   Statuses statuses = Statuses::left_out);
 
 /// One permitted history, drawn from a seed; `listener` hears it as it happens, and nothing of it is kept.

@@ -167,6 +167,13 @@ TEST(HistoriesTest, OnlyALoopGoesRoundPastTheForwardLimit) {
     EXPECT_EQ(end_of_chain("one", ForwardLimit::discards), ObservationKind::discard);
 }
 
+TEST(HistoriesTest, EndsWhenItIsCanceled) {
+    for (auto const end : {Histories::End::canceled, Histories::End::complete}) {
+        Bounds const bounds{.is_canceled = [end] { return end == Histories::End::canceled; }};
+        EXPECT_EQ(explore(two_targets(3), {}, bounds).end, end);
+    }
+}
+
 TEST(HistoriesTest, BoundsAreTold) {
     EXPECT_EQ(explore(two_targets(3), {}, {.states = 5}).end, Histories::End::too_many_states);
     auto const few = explore(two_targets(3), {}, {.histories = 7});
