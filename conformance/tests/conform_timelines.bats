@@ -141,6 +141,19 @@ store_goes() { printf '{"at": "2026-01-01T00:00:00Z", "event": "instance-%s", "i
     shows 'incomplete at /history/'
 }
 
+@test "timelines: SIGTERM ends the judging of a large set of histories" {
+    own_timeline "$(to_port 1), $(to_port 2)" "$(store_goes down), $(burst 200), $(store_goes up)"
+    cat >adapter.sh <<SH
+${SSBROUTE@Q} serve --sample 1 | while read -r line; do
+    printf '%s\n' "\$line" | sed -E 's/"history":(\[.*\])/"histories":[\1]/'
+    case \$line in *'"m-200"'*) sleep 0.2; kill -TERM "\$1" ;; esac
+done
+SH
+    run -1 conform --timelines --cases own.json --impl 'sh adapter.sh $PPID' --report json=report.json
+    shows interrupted
+    run -1 grep -q 'cannot check that the set is complete' report.json
+}
+
 @test "timelines: a set of histories that is too large to check is unsupported" {
     local one="${SSBROUTE@Q} serve --sample 1"
     local as_set="$one | sed -u -E 's/\"history\":(\[.*\])/\"histories\":[\1]/'"

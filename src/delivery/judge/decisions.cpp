@@ -12,18 +12,17 @@ namespace {
 constexpr std::size_t most_cached_decisions = 10'000;
 constexpr std::size_t work_per_decision = 100;
 
-std::vector<DecisionResult> all_results(Scenario const& scenario, bool is_message,
-                                        ProfileOverTime const& profile) {
-    std::vector<DecisionResult> results;
-    PathArbiter arbiter(profile);
-    Observer untraced;
-    do {
-        results.push_back({route_copy(scenario, is_message, profile, arbiter, untraced)});
-    } while (arbiter.move_on());
-    return results;
-}
-
 }  // namespace
+
+std::vector<DecisionResult> Decisions::all_results(Scenario const& scenario, bool is_message) {
+    PathArbiter arbiter(profile_);
+    Observer untraced;
+    std::vector<DecisionResult> all = {{route_copy(scenario, is_message, profile_, arbiter, untraced)}};
+    is_past_limit_ = is_past_limit_ || (arbiter.has_choice() && has_too_many_ways(scenario, profile_));
+    while (!is_past_limit_ && arbiter.move_on())
+        all.push_back({route_copy(scenario, is_message, profile_, arbiter, untraced)});
+    return all;
+}
 
 DecisionInput Decisions::decision_input(std::size_t conversation, SentBy sent_by,
                                         std::optional<DatabaseNumber> origin, InstanceNumber at) const {
@@ -61,7 +60,7 @@ std::shared_ptr<std::vector<DecisionResult> const> Decisions::results(DecisionIn
     auto instance = timeline.instance_for(message, at, view.version);
     if (input.pending) instance = with_pending_requests(instance, {*input.pending});
     auto const scenario = Scenario::create(std::move(instance), std::move(message), view.now);
-    auto all = all_results(scenario.value(), input.is_message, profile_);
+    auto all = all_results(scenario.value(), input.is_message);
     chronology_.count_work(work_per_decision * all.size());
     for (std::size_t i = all.size(); i-- > 0;) {
         auto const& identifier = all[i].decided.identifier;

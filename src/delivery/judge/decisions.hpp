@@ -91,7 +91,11 @@ public:
     /// a deadline are omitted.
     std::vector<ProgressPeriod> const& progress_periods(DecisionInput const& input);
 
+    /// Whether a decision had too many ways. From then on, `results` is incomplete.
+    [[nodiscard]] bool is_past_limit() const { return is_past_limit_; }
+
 private:
+    std::vector<DecisionResult> all_results(Scenario const& scenario, bool is_message);
     // `on_path` has the inputs that were visited, and whether each is on the current path.
     bool can_loop(DecisionInput const& input, NetworkView view, std::map<DecisionInput, bool>& on_path);
 
@@ -103,6 +107,7 @@ private:
              std::shared_ptr<std::vector<DecisionResult> const>>
         results_;
     std::map<DecisionInput, std::vector<ProgressPeriod>> progress_periods_;
+    bool is_past_limit_ = false;
 };
 
 /// The facts and caches that do not depend on the history. Copies of a validator share them.

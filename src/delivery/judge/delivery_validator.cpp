@@ -63,6 +63,7 @@ public:
         return std::nullopt;
     }
 
+    [[nodiscard]] Decisions const& decisions() const override { return decisions_; }
     [[nodiscard]] Chronology const& chronology() const override { return time_; }
 
     [[nodiscard]] std::vector<Delivery> deliveries() const override {

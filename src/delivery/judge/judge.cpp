@@ -4,6 +4,7 @@
 
 #include "delivery/judge/delivery_validator.hpp"
 #include "delivery/judge/step_validator.hpp"
+#include "delivery/timeline/path_arbiter.hpp"
 
 namespace ssbroute::delivery {
 namespace {
@@ -18,6 +19,14 @@ Check failed_check(Check::Verdict verdict, std::size_t place, judge::Violation v
             violation.is_undecided};
 }
 
+// Past the limit of ways, neither a violation nor its absence is certain.
+std::optional<judge::Violation> unless_past_limit(judge::Validator const& validator,
+                                                  std::optional<judge::Violation> violation) {
+    if (!validator.decisions().is_past_limit()) return violation;
+    return judge::Violation{
+        .rules = {}, .reason = "cannot tell, because " + too_many_ways_text(), .is_undecided = true};
+}
+
 }  // namespace
 
 Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options)
@@ -30,7 +39,7 @@ Judge::~Judge() = default;
 
 bool Judge::accept_step(Observation const& step) {
     if (check_) return false;
-    if (auto violation = validator_->accept(step))
+    if (auto violation = unless_past_limit(*validator_, validator_->accept(step)))
         check_ = failed_check(Check::Verdict::not_permitted, place_, std::move(*violation));
     ++place_;
     return !check_;
@@ -38,7 +47,7 @@ bool Judge::accept_step(Observation const& step) {
 
 Check Judge::finish() {
     if (check_) return *check_;
-    auto violation = validator_->finish();
+    auto violation = unless_past_limit(*validator_, validator_->finish());
     check_ = violation ? failed_check(Check::Verdict::incomplete, place_, std::move(*violation))
                        : Check{Check::Verdict::permitted, place_};
     return *check_;

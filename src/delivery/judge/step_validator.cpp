@@ -410,6 +410,7 @@ public:
         return state_.forwarders.missing_forward();
     }
 
+    [[nodiscard]] Decisions const& decisions() const override { return state_.decisions; }
     [[nodiscard]] Chronology const& chronology() const override { return state_.chronology; }
 
     [[nodiscard]] std::vector<Delivery> deliveries() const override {

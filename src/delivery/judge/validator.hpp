@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "delivery/judge/chronology.hpp"
+#include "delivery/judge/decisions.hpp"
 #include "delivery/timeline/observation.hpp"
 
 namespace ssbroute::delivery::judge {
@@ -59,6 +60,7 @@ public:
     virtual std::optional<Violation> accept(Observation const& step) = 0;
     /// Finds a required step that the history lacks.
     virtual std::optional<Violation> finish() = 0;
+    [[nodiscard]] virtual Decisions const& decisions() const = 0;
 
     // These queries describe a history that has finished without a violation.
     [[nodiscard]] virtual Chronology const& chronology() const = 0;

@@ -9,7 +9,6 @@
 
 #include "delivery/simulation/network.hpp"
 #include "delivery/timeline/path_arbiter.hpp"
-#include "oracle/exploration.hpp"
 #include "oracle/sample.hpp"
 
 namespace ssbroute::delivery {
@@ -73,13 +72,9 @@ private:
 
     // Adds an edge for each way of the next step. Returns false if its decision has too many.
     bool branch(std::size_t node, NetworkState const& start) {
-        if (auto const scenario = network_.next_decision(start)) {
-            RoutingProcess process(*scenario);
-            Observer nobody;
-            if (!explore_within({}, process, profile_.decision, OtherReadings::left_out, nobody,
-                                [](WayTaken const&) {}))
-                return false;
-        }
+        if (auto const scenario = network_.next_decision(start);
+            scenario && has_too_many_ways(*scenario, profile_))
+            return false;
         PathArbiter arbiter(profile_);
         do {
             auto state = start;

@@ -2,10 +2,13 @@
 #pragma once
 
 #include <cstddef>
+#include <fmt/format.h>
+#include <string>
 #include <utility>
 #include <vector>
 
 #include "delivery/rules/reading_over_time.hpp"
+#include "oracle/exploration.hpp"
 #include "routing/arbiter.hpp"
 
 namespace ssbroute::delivery {
@@ -40,5 +43,17 @@ private:
     std::vector<std::pair<std::size_t, std::size_t>> path_;
     std::size_t asked_ = 0;
 };
+
+/// Whether the decision exceeds the limit of `decide`. Its paths are then too many to enumerate.
+inline bool has_too_many_ways(Scenario const& scenario, ProfileOverTime const& profile) {
+    RoutingProcess process(scenario);
+    Observer nobody;
+    return !explore_within({}, process, profile.decision, OtherReadings::left_out, nobody,
+                           [](WayTaken const&) {});
+}
+
+inline std::string too_many_ways_text() {
+    return fmt::format("there are more than {} ways to route a message", Limits().ways);
+}
 
 }  // namespace ssbroute::delivery

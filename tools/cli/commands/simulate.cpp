@@ -14,9 +14,9 @@
 #include "cli/text/output.hpp"
 #include "delivery/simulation/independence.hpp"
 #include "delivery/timeline/message_index.hpp"
+#include "delivery/timeline/path_arbiter.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "formats/picture/sequence_diagram.hpp"
-#include "oracle/limits.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -27,10 +27,7 @@ using formats::OrderedJson;
 ExitStatus complain_of_bound(NamedTimeline const& named, delivery::Histories const& found,
                              delivery::Bounds const& bounds) {
     if (found.end == delivery::Histories::End::too_many_ways)
-        return complain(
-            {named.id, fmt::format("there are more than {} ways to route a message; --sample SEED "
-                                   "shows one history",
-                                   Limits().ways)});
+        return complain({named.id, delivery::too_many_ways_text() + "; --sample SEED shows one history"});
     if (found.end == delivery::Histories::End::too_many_states)
         complain({named.id, fmt::format("more than {} states can be reached; --states N raises the limit, "
                                         "--sample SEED shows one history",
