@@ -29,7 +29,7 @@ DOCUMENTS = {
     "bindings/js/README.md": "bindings/javascript.md",
     "bindings/c/README.md": "bindings/c.md",
     "docs/installation.md": "install.md",
-    "docs/upgrading.md": "upgrading.md",
+    "docs/changelog.md": "changelog.md",
     "docs/scenarios.md": "scenario.md",
     "docs/commands.md": "command-line.md",
     "tools/playground": "playground/index.html",

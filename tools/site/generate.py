@@ -97,7 +97,7 @@ def navigation(documents, specification, schemas):
 
     return [
         ("Home", "index.md"),
-        ("Guide", [*titled("docs/guide.md", "docs/installation.md", "docs/upgrading.md",
+        ("Guide", [*titled("docs/guide.md", "docs/installation.md", "docs/changelog.md",
                            "docs/guide/sources.md", "docs/guide/over-time.md"),
                    *others("guide/"), *README_SECTIONS.items()]),
         ("Specification", [("Overview", "specification/index.md"), ("Errata", "specification/errata.md"), *specification.pages(),
