@@ -22,15 +22,16 @@ bool goes_on(ObservationKind kind) {
     return kind == ObservationKind::send || kind == ObservationKind::forward;
 }
 
-// The first hop that took the message to an instance where it had been; if none did, the last.
-std::size_t first_return(History const& hops) {
+// The first hop that took the message to an instance where it had been.
+std::optional<std::size_t> first_return(History const& hops) {
     std::set<std::string_view> visited;
     auto const found =
         std::adjacent_find(hops.begin(), hops.end(), [&](Observation const& hop, Observation const& next) {
             visited.insert(hop.instance);
             return goes_on(hop.kind) && visited.contains(next.instance);
         });
-    return std::min(static_cast<std::size_t>(found - hops.begin()), hops.size() - 1);
+    if (found == hops.end()) return std::nullopt;
+    return static_cast<std::size_t>(found - hops.begin());
 }
 
 Arrival arrival_of(ObservationKind last) {
@@ -58,7 +59,9 @@ Leg leg_of(History const& history, std::string const& message, Part part) {
     if (leg.hops.empty()) return leg;
     leg.arrival = arrival_of(leg.hops.back().kind);
     if (leg.arrival == Arrival::delivered) return leg;
-    leg.to_blame = leg.arrival == Arrival::looping ? first_return(leg.hops) : leg.hops.size() - 1;
+    auto const loop = leg.arrival == Arrival::looping ? first_return(leg.hops) : std::nullopt;
+    if (leg.arrival == Arrival::looping && !loop) leg.arrival = Arrival::dropped;
+    leg.to_blame = loop.value_or(leg.hops.size() - 1);
     return leg;
 }
 
