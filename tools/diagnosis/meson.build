@@ -79,6 +79,7 @@ diagnosis_library = static_library(
         'status/transmission_status.cpp',
         'status/waiting.cpp',
         'trace/trace_route.cpp',
+        'trace/unknown_paths.cpp',
         'trace/what_if.cpp',
         'walk/cannot_tell.cpp',
         'walk/decision.cpp',

@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "cli/text/output.hpp"
 #include "conformance/derived/built_in_cases.hpp"
 #include "formats/json/object_reader.hpp"
 #include "formats/json/own_formats.hpp"
@@ -23,10 +22,6 @@ std::vector<NamedTimeline> named_timelines(std::vector<formats::GoldenTimeline> 
 }
 
 }  // namespace
-
-void note_failure(NamedTimeline const& named) {
-    if (!named.failure_note.empty()) complain({"note", named.failure_note});
-}
 
 Expected<std::vector<NamedTimeline>> timelines_in(formats::Source const& source, GroupPart part) {
     using formats::OwnFormat;

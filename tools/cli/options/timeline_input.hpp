@@ -17,12 +17,7 @@ struct NamedTimeline {
     std::string id;
     std::string title;
     delivery::Timeline timeline;
-    /// The note to print if a conversation fails. Empty unless the timeline comes from scripts or exports.
-    std::string failure_note = {};
 };
-
-/// Prints the timeline's `failure_note`, if it has one.
-void note_failure(NamedTimeline const& named);
 
 /// Whether a golden group gives one timeline per case, or only the base timeline that its cases vary.
 enum class GroupPart : std::uint8_t { cases, base };

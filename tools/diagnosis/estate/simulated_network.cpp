@@ -17,12 +17,13 @@ class NetworkBuilder {
 public:
     explicit NetworkBuilder(Estate const& estate) : estate_(estate), network_{{estate.now()}} {}
 
-    SimulatedNetwork run() && {
+    SimulatedNetwork run(ConversationFilter const& why_left_out) && {
         for (ServerId id = 0; id < estate_.size(); ++id) add_server(estate_.server(id));
         for (ServerId id = 0; id < estate_.size(); ++id)
             for (auto const& database : estate_.routing(id).databases())
                 for (auto const* route : database.routes.as_given()) add_links({id, database.name}, *route);
-        for (auto const index : estate_.index().order) add_conversation(estate_.index().conversations[index]);
+        for (auto const index : estate_.index().order)
+            add_conversation(estate_.index().conversations[index], why_left_out);
         return std::move(network_);
     }
 
@@ -125,7 +126,7 @@ private:
                 mirrored.push_back({database.name, delivery::MirrorRole::principal});
     }
 
-    void add_conversation(Conversation const& one) {
+    void add_conversation(Conversation const& one, ConversationFilter const& why_left_out) {
         auto const& message = one.message;
         auto name = fmt::format("{} from {}{}", message.to_service_name.text(),
                                 estate_.size() > 1 ? estate_.server(one.server).name + "/" : "",
@@ -135,12 +136,15 @@ private:
             return remark(name + ": left out, because the input does not begin its conversation");
         if (lacks_sender(estate_, one))
             return remark(name + ": left out, because its sending service does not exist");
+        if (auto const reason = why_left_out ? why_left_out(one) : ""; !reason.empty())
+            return remark(fmt::format("{}: left out: {}", name, reason));
         auto from = one.from_service;
         if (!from)
             if (auto const own = user_services(estate_.database({one.server, *message.origin_database}));
                 own.size() == 1)
                 from = *own.front();
         if (!from) remark(name + ": the sending service was not given, so replies do not arrive");
+        network_.conversations.push_back(&one);
         auto& parts = network_.parts;
         parts.events.push_back({estate_.now(), delivery::SendMessage{name, parts.conversations.size()}});
         parts.conversations.push_back({std::move(name),
@@ -159,6 +163,8 @@ private:
 
 }  // namespace
 
-SimulatedNetwork simulated_network(Estate const& estate) { return NetworkBuilder(estate).run(); }
+SimulatedNetwork simulated_network(Estate const& estate, ConversationFilter const& why_left_out) {
+    return NetworkBuilder(estate).run(why_left_out);
+}
 
 }  // namespace ssbroute::diagnosis

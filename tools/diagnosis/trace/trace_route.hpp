@@ -26,6 +26,11 @@ struct RouteTrace {
     Leg message;
     Leg acknowledgement;
     Leg reply;
+
+    [[nodiscard]] bool arrives() const {
+        return message.arrival == Arrival::delivered && acknowledgement.arrival == Arrival::delivered &&
+               reply.arrival == Arrival::delivered;
+    }
 };
 
 /// Every permitted way of one message of `conversation`, begun at `at` in the network as it is after the

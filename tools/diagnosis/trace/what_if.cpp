@@ -1,6 +1,7 @@
 #include "diagnosis/trace/what_if.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -14,14 +15,10 @@ namespace {
 
 using Link = std::pair<InstanceNumber, InstanceNumber>;
 
-bool arrives(RouteTrace const& trace) {
-    return trace.message.arrival == Arrival::delivered &&
-           trace.acknowledgement.arrival == Arrival::delivered && trace.reply.arrival == Arrival::delivered;
-}
-
 RouteTrace const* first_failure(Expected<RouteTraces> const& found) {
     if (!found) return nullptr;
-    auto const failure = std::find_if_not(found->traces.begin(), found->traces.end(), arrives);
+    auto const failure =
+        std::find_if_not(found->traces.begin(), found->traces.end(), std::mem_fn(&RouteTrace::arrives));
     return failure == found->traces.end() ? nullptr : &*failure;
 }
 
@@ -90,14 +87,16 @@ std::vector<std::vector<std::size_t>> equivalent_conversations(Timeline const& t
 
 }  // namespace
 
-LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile) {
+LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile,
+                           std::map<std::size_t, std::string> skipped) {
     Links const links(timeline, at);
-    LinkFailures result;
+    LinkFailures result{{}, std::move(skipped)};
     std::map<Link, std::vector<StoppedConversation>> stopped;
-    for (auto const& group : equivalent_conversations(timeline)) {
+    for (auto& group : equivalent_conversations(timeline)) {
+        std::erase_if(group, [&](std::size_t one) { return result.unchecked.contains(one); });
+        if (group.empty()) continue;
         auto const& conversation = timeline.conversations()[group.front()];
         auto const now = trace_route(timeline, conversation, at, profile);
-        result.has_existing_failure |= first_failure(now) != nullptr;
         if (auto const reason = why_unchecked(now); !reason.empty()) {
             for (auto const one : group) result.unchecked.emplace(one, reason);
             continue;

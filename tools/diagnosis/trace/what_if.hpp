@@ -31,10 +31,10 @@ struct LinkFailures {
     /// Why a conversation could not be checked, at all or for one of its links, by its index. The failure of
     /// another link can still stop it.
     std::map<std::size_t, std::string> unchecked;
-    /// A conversation already fails, before any link is taken down.
-    bool has_existing_failure = false;
 };
 
-LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile);
+/// `skipped` has the conversations that must stay unchecked, with the reasons.
+LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile,
+                           std::map<std::size_t, std::string> skipped = {});
 
 }  // namespace ssbroute::delivery

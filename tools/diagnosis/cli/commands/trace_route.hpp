@@ -20,7 +20,7 @@ private:
     [[nodiscard]] Expected<delivery::Conversation> conversation(delivery::Timeline const& timeline,
                                                                 std::string const& from) const;
 
-    [[nodiscard]] ExitStatus print_failures(NamedTimeline const& named, UtcTime at,
+    [[nodiscard]] ExitStatus print_failures(Network const& network, UtcTime at,
                                             delivery::ProfileOverTime const& profile) const;
 
     CLI::App* command_;

@@ -10,14 +10,12 @@
 #include "diagnosis/api/imported_estate.hpp"
 #include "diagnosis/estate/simulated_network.hpp"
 #include "diagnosis/import/recognizer.hpp"
+#include "diagnosis/trace/unknown_paths.hpp"
 #include "formats/json/own_formats.hpp"
 #include "text/trim.hpp"
 
 namespace ssbroute::cli {
 namespace {
-
-constexpr auto failure_note =
-    "anything that was not given counts as absent here; `ssbroute where` says whether the failure is certain";
 
 // Skips leading comments, so that the JSON reader can report them.
 bool starts_with_json_object(std::string_view text) {
@@ -69,17 +67,39 @@ void NetworkInput::add_to(CLI::App& command, std::string const& what) {
 }
 
 Expected<std::vector<NamedTimeline>> NetworkInput::timelines() const {
-    std::string no_origin;
-    return read(GroupPart::cases, no_origin);
-}
-
-Expected<NamedTimeline> NetworkInput::timeline(std::string& origin) const {
-    return read(GroupPart::base, origin).map([](std::vector<NamedTimeline> one) {
-        return std::move(one.front());
+    auto input = read(GroupPart::cases);
+    if (!input) return tl::unexpected(input.error());
+    if (auto* given = std::get_if<std::vector<NamedTimeline>>(&*input)) return std::move(*given);
+    auto const& estate = std::get<diagnosis::Estate>(*input);
+    bool has_unknown_path = false;
+    auto network = diagnosis::simulated_network(estate, [&](diagnosis::Conversation const& one) {
+        auto reason = diagnosis::UnknownPaths(estate, one).reason();
+        has_unknown_path |= !reason.empty();
+        return reason;
+    });
+    for (auto const& remark : network.remarks) complain({"", remark});
+    if (has_unknown_path && network.conversations.empty())
+        return tl::unexpected(Error{"", "nothing to simulate, because every conversation was left out"});
+    return delivery::Timeline::create(std::move(network.parts)).map([](delivery::Timeline timeline) {
+        return std::vector{NamedTimeline{"", "", std::move(timeline)}};
     });
 }
 
-Expected<std::vector<NamedTimeline>> NetworkInput::read(GroupPart part, std::string& origin) const {
+Expected<Network> NetworkInput::network(std::string& origin) const {
+    auto input = read(GroupPart::base);
+    if (!input) return tl::unexpected(input.error());
+    if (auto* given = std::get_if<std::vector<NamedTimeline>>(&*input))
+        return Network{std::move(given->front().timeline)};
+    auto const& estate = std::get<diagnosis::Estate>(*input);
+    origin = api::imported_origin(estate, origin);
+    auto network = diagnosis::simulated_network(estate);
+    for (auto const& remark : network.remarks) complain({"", remark});
+    return delivery::Timeline::create(std::move(network.parts)).map([&](delivery::Timeline timeline) {
+        return Network{std::move(timeline), estate, std::move(network.conversations)};
+    });
+}
+
+Expected<NetworkInput::Input> NetworkInput::read(GroupPart part) const {
     auto const& import = estate_.import;
     if (!is_given())
         return tl::unexpected(Error{"TIMELINE", "no input; give a file or --instance NAME=FILE"});
@@ -90,20 +110,10 @@ Expected<std::vector<NamedTimeline>> NetworkInput::read(GroupPart part, std::str
         report_unused_options(estate_);
         return timelines_in(sources.front(), part);
     }
-    return network(*all, origin).map([](delivery::Timeline timeline) {
-        return std::vector{NamedTimeline{"", "", std::move(timeline), failure_note}};
-    });
-}
-
-Expected<delivery::Timeline> NetworkInput::network(std::vector<formats::InstanceSources> const& sources,
-                                                   std::string& origin) const {
-    auto const input = estate_.read(sources);
+    auto input = estate_.read(*all);
     if (!input) return tl::unexpected(input.error());
-    origin = api::imported_origin(input->estate, origin);
-    auto network = diagnosis::simulated_network(input->estate);
     tell_important(input->reported);
-    for (auto const& remark : network.remarks) complain({"", remark});
-    return delivery::Timeline::create(std::move(network.parts));
+    return std::move(input->estate);
 }
 
 }  // namespace ssbroute::cli

@@ -1,5 +1,5 @@
 #!/usr/bin/env bats
-# A failure that simulate or trace-route shows for scripts and exports may depend on missing input.
+# For scripts and exports, simulate and trace-route follow only the paths that the input determines.
 
 load ../../../cli/tests/commands
 
@@ -24,59 +24,56 @@ SQL
     printf '%s\n' server_name,name,service_broker_guid,is_broker_enabled "depot,Yard,$guid,1" >depot.csv
 }
 
-# notes COUNT ARGUMENTS...: the command gives a result, and prints the note that often on standard error.
-notes() {
-    run --separate-stderr ssbroute "${@:2}"
-    show
-    [ "$status" -le 1 ]
-    [[ $output != *'counts as absent'* ]]
-    [ "$(grep -c '^ssbroute: note: .*counts as absent.*ssbroute where' <<<"$stderr")" -eq "$1" ]
+@test "simulate leaves out a conversation whose path is unknown, and names what is missing" {
+    servers
+    run -0 --separate-stderr ssbroute simulate servers.sql
+    contains 'Prices from shop/Sales: delivered'
+    [[ $output != *Stock* && $stderr == *'Stock from shop/Sales: left out: cannot tell on depot: The service_broker_guid'* ]]
+    run -0 ssbroute simulate servers.sql depot.csv
+    contains 'Stock from shop/Sales: delivered'
 }
 
-@test "every form of output has one note if a conversation fails, and none if all arrive" {
+@test "a server that was not given is not a server that is down" {
     servers
-    run -0 ssbroute where --check servers.sql
-    contains "cannot tell"
+    sed -n '/:connect shop/,$p' servers.sql >shop.sql
     local form words
-    for form in simulate 'simulate --json' 'simulate --all' 'simulate --all --json' 'simulate --diagram -' \
-        trace-route 'trace-route --json' 'trace-route --what-if link-down'; do
+    for form in simulate 'simulate --all --json' trace-route 'trace-route --from Sales --to Prices' 'trace-route --what-if link-down'; do
         read -ra words <<<"$form"
-        notes 1 "${words[@]}" servers.sql
-        notes 0 "${words[@]}" servers.sql depot.csv
+        run -2 --separate-stderr ssbroute "${words[@]}" shop.sql
+        [[ -z $output && $stderr == *'cannot tell: The server at TCP://depot:4022 was not given'* ]]
     done
 }
 
-@test "missing acknowledgements are failures too, and share one note" {
+@test "trace-route refuses only the conversation that depends on missing input" {
     servers
-    printf '%s\n' ':connect depot' 'USE Yard DROP ROUTE Back' >drop.sql
-    notes 1 simulate servers.sql depot.csv drop.sql
-    contains "not acknowledged" "not acknowledged"
-    notes 1 simulate --all servers.sql depot.csv drop.sql
-    notes 1 trace-route servers.sql depot.csv drop.sql
+    refused 'cannot tell on depot: The service_broker_guid' ssbroute trace-route servers.sql
+    refused 'cannot tell on depot: The service_broker_guid' ssbroute trace-route --from Sales --to Prices --identifier "$guid" servers.sql
+    ssbroute trace-route --conversation 'Prices from shop/Sales' servers.sql
+    ssbroute trace-route --from Sales --to Stock servers.sql
+    ssbroute trace-route servers.sql depot.csv
+    run -1 ssbroute trace-route --what-if link-down servers.sql
+    contains 'stops Prices from shop/Sales' 'Stock from shop/Sales: not checked: cannot tell'
 }
 
-@test "only the conversation that is shown counts" {
+@test "a statement that may have run makes the path unknown, and one that has run blocks it" {
     servers
-    notes 0 simulate --conversation 'Prices from shop/Sales' servers.sql
-    notes 1 simulate --conversation 'Stock from shop/Sales' servers.sql
-    notes 0 trace-route --from Sales --to Stock servers.sql
-    notes 1 trace-route --from Sales --to Prices --identifier "$guid" servers.sql
+    printf '%s\n' ':connect depot' 'USE Yard' 'IF EXISTS (SELECT * FROM dbo.Flags)' 'DROP ROUTE Back' >maybe.sql
+    refused 'The result depends on' ssbroute trace-route servers.sql depot.csv maybe.sql
+    run -2 ssbroute simulate servers.sql depot.csv maybe.sql
+    grep -v Flags maybe.sql >drop.sql
+    run -1 ssbroute trace-route servers.sql depot.csv drop.sql
+    contains 'message: delivered' 'reply: waiting'
+    run -0 ssbroute simulate servers.sql depot.csv drop.sql
+    contains 'not acknowledged'
 }
 
-@test "a run that stops before it shows the failure has no note" {
+@test "beside an unknown path, only the blocked one is shown as a failure" {
     servers
-    refused "missing/a.svg: could not be written" ssbroute simulate --diagram missing/a.svg servers.sql
-}
-
-@test "a failure in a timeline has no note" {
-    cat >timeline.json <<'JSON'
-{"start": "2026-01-01T00:00:00Z",
- "instances": [{"name": "shop", "instance": {"databases": [{"name": "msdb"}, {"name": "Sales", "services": ["Till"]}]}}],
- "conversations": [{"id": "c", "instance": "shop", "database": "Sales", "from_service_name": "Till", "to_service_name": "Stock"}],
- "events": [{"at": "2026-01-01T00:00:00Z", "event": "send", "message": "m", "conversation": "c"}]}
-JSON
-    notes 0 simulate timeline.json
-    contains "still waiting"
-    notes 0 trace-route timeline.json
-    contains "message: waiting"
+    printf '%s\n' ':connect shop' "USE Sales CREATE ROUTE Spare WITH ADDRESS = 'TCP://annex:4022'" \
+        GO ':connect depot' 'USE Yard DROP SERVICE Prices' >change.sql
+    run -1 --separate-stderr ssbroute trace-route --from Sales --to Prices servers.sql change.sql
+    contains 'message: dropped, because of depot'
+    [[ $output != *annex* && $stderr == *'one path is blocked'*'TCP://annex:4022 was not given'* ]]
+    run -2 --separate-stderr ssbroute simulate servers.sql change.sql
+    [[ $stderr == *'Prices from shop/Sales: left out: one path is blocked'* ]]
 }
