@@ -147,7 +147,7 @@ SSBROUTE_API ssbroute_result* ssbroute_lint_files(ssbroute_file const* files, si
  * Diagnoses messages. Returns:
  *   "answers"        what `ssbroute where --json` prints for each message
  *   "groups"         [{"messages", "answers"}]: the count and the answer indexes for each cause
- *   "script"         what `ssbroute where --fix` writes, without the checksum comment
+ *   "script"         what `ssbroute where --fix` writes
  *   "unknown_hosts"  the host name for each address that matches no server in the input
  *   "files"          [{"name", "read_as", "servers", "is_skipped", "is_server_assumed"}]
  *   "reported", "servers", "services"  remarks about the files, and what the files describe

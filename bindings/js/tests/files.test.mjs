@@ -20,7 +20,7 @@ for (const format of ['svg', 'mmd', 'dot']) {
         const { answers, script, map } = where(files, { now, map: format });
         assert.equal(answers[0].obstacle.instance, 'edge.example');
         assert.deepEqual(answers, [JSON.parse(printed('where', '--json', '--diagram', mapFile))]);
-        assert.equal(script, printed('where', '--fix', '-').replace(/-- Checksum .*\n$/u, ''));
+        assert.equal(script, printed('where', '--fix', '-'));
         assert.equal(map, readFileSync(mapFile, 'utf8'));
     });
 }

@@ -60,7 +60,7 @@ function actions(page) {
         assertSameAsCommand: async (...args) => {
             const where = (...options) => execFileSync(resolve(program), ['where', ...options, ...args], { cwd: folder, encoding: 'utf8' });
             const [first] = where('--json').split('\n');
-            const script = where('--fix', '-').replace(/-- Checksum .*\n$/u, '');
+            const script = where('--fix', '-');
             const { verdict, diagnostics } = JSON.parse(first);
             assert.equal(verdict, 'blocked');
             await settled();

@@ -1,14 +1,15 @@
 #include "diagnosis/cli/options/fix_file.hpp"
 
-#include <array>
+#include <cstddef>
 #include <fmt/format.h>
-#include <fstream>
 
 #include "cli/text/output.hpp"
 #include "diagnosis/import/relevance.hpp"
+#include "io/files.hpp"
 #include "io/output/output_file.hpp"
 #include "io/output/script_file.hpp"
 #include "text/phrases.hpp"
+#include "text/trim.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -16,11 +17,13 @@ namespace {
 // Only the first line counts, because a script of the user's may have a generated fix pasted into it.
 bool is_replaceable(std::string const& path) {
     if (!formats::replaces_file(path)) return true;
-    std::ifstream file(path, std::ios::binary);
-    std::array<char, 256> line{};
-    (file >> std::ws).get(line.data(), line.size());
-    if (file.gcount() == 0) return file.eof();
-    return formats::is_generated_script(line.data()) && sql::is_fix_script(line.data());
+    constexpr std::size_t examined_bytes = 4096;
+    auto const source = formats::read_beginning(path, examined_bytes);
+    if (!source.read_error.empty()) return false;
+    auto const text = trim_start(source.text, " \t\r\n");
+    if (text.empty()) return source.unread_bytes == 0;
+    auto const line = text.substr(0, text.find('\n'));
+    return formats::is_generated_script(line) && sql::is_fix_script(line);
 }
 
 }  // namespace

@@ -56,6 +56,13 @@ protects_input() {
     cmp fix.sql.bak ../first
 }
 
+@test "--fix recognizes its script after an editor has saved it as UTF-16" {
+    fix - sales.sql | iconv -f UTF-8 -t UTF-16 >fix.sql
+    cp fix.sql ../first
+    fix fix.sql sales.sql
+    cmp fix.sql.bak ../first
+}
+
 @test "--fix replaces only its own scripts" {
     "$SSBROUTE" import --emit tsql sales.sql >copy.sql
     { echo '-- Release 7' && fix - sales.sql; } >pasted.sql
