@@ -299,14 +299,14 @@ TEST(TwoEndpoints, AreTwoServers) {
     for (auto const& text : {endpoint("E"), drop + endpoint("E"), guard + endpoint("E")})
         EXPECT_THAT(routes(scan({{"a.sql", text}, {"b.sql", text}})),
                     ElementsAre(AllOf(HasSubstr("repo/a.sql and repo/b.sql"), HasSubstr("--instance"))));
-    std::vector<Source> const named = {{"a.sql", endpoint("E")}, {"b.sql", endpoint("F")}};
-    EXPECT_THAT(said(import({{"", named}}, test::import_options()).value()),
-                Contains(HasSubstr("two servers")));
+    EXPECT_FALSE(scan({{"1.sql", endpoint("E")}, {"2.sql", drop}, {"3.sql", endpoint("F")}}));
+    std::vector<Source> const named = {{"a.sql", endpoint("E")}, {"b.sql", drop + endpoint("F")}};
+    EXPECT_THAT(routes(import({{"", named}}, test::import_options())), ElementsAre(HasSubstr("two servers")));
 }
 
 TEST(TwoEndpoints, CanBeOneServer) {
     for (auto const& second :
-         {"DROP ENDPOINT E\nGO\n" + endpoint("F"), "-- " + endpoint("F"),
+         {std::string("DROP ENDPOINT E\nGO\n"), "-- " + endpoint("F"),
           endpoint("M", "DATABASE_MIRRORING (ROLE = ALL)"), ":connect other\n" + endpoint("F")})
         EXPECT_TRUE(scan({{"1.sql", endpoint("E")}, {"2.sql", second}})) << second;
     EXPECT_TRUE(import({{"A", in_folder({{"1.sql", endpoint("E")}, {"2.sql", endpoint("F")}})}},

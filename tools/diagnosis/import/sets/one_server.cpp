@@ -51,17 +51,10 @@ std::optional<std::pair<Source const*, Source const*>> two_endpoints(InputGroup 
                                                                      FileSet const& files,
                                                                      ImportOptions const& options) {
     Source const* first = nullptr;
-    // A setup script that can be run again begins by dropping its endpoint. That is not a migration.
-    bool is_first_repeatable = false;
     for (auto const& input : group.inputs) {
-        bool const drops = has_words(input, files, "drop endpoint");
-        bool const creates =
-            has_words(input, files, "create endpoint") && creates_endpoint(input, files, options);
-        if (drops && !(creates && is_first_repeatable)) first = nullptr;
-        if (!creates) continue;
+        if (!has_words(input, files, "create endpoint") || !creates_endpoint(input, files, options)) continue;
         if (first != nullptr) return std::pair(first, input.source);
         first = input.source;
-        is_first_repeatable = drops;
     }
     return std::nullopt;
 }
@@ -82,13 +75,12 @@ std::optional<Error> check_one_server(InputGroup const& group, FileSet const& fi
                                     std::holds_alternative<Project>(input.content)))
             parts.insert(own_folder(input.source->name, parent));
     auto message = fmt::format(
-        "{} and {} each create a Service Broker endpoint, so they appear to be for two servers; name the "
+        "{} and {} each create a Service Broker endpoint, so they may be for two servers; name the "
         "servers of {} with {}, as their routes do (if they are for one server, give all files the same "
         "name)",
         first->name, second->name, fmt::join(parts, parts.size() == 2 ? " and " : ", "),
         options.option_names.instance);
-    if (!second->folder.empty() && options.strictness != Strictness::lenient)
-        return Error{second->folder, std::move(message)};
+    if (options.strictness != Strictness::lenient) return Error{second->folder, std::move(message)};
     reported.push_back({.place = {second->name},
                         .severity = Severity::warning,
                         .message = std::move(message),

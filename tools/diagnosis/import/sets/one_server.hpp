@@ -8,9 +8,8 @@
 
 namespace ssbroute::formats {
 
-/// A server has one Service Broker endpoint, so two scripts or projects that each create one are for two
-/// servers, unless a migration replaces the first endpoint. This is an Error for scripts from a folder, and a
-/// warning for scripts that the user named.
+/// A server has one Service Broker endpoint, so two scripts or projects that each create one may be for two
+/// servers. This is an Error, or a warning if lenient.
 std::optional<Error> check_one_server(InputGroup const& group, FileSet const& files,
                                       ImportOptions const& options, std::vector<Reported>& reported);
 
