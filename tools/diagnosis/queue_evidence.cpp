@@ -41,7 +41,8 @@ bool routes_explain(Conversation const& waiting, Symptom symptom, RoundTrip cons
 QueueEvidence::QueueEvidence(Estate const& estate)
     : estate_(estate), preview_assumptions_(preview_assumptions(estate)) {
     for (auto const& one : estate.index().conversations)
-        if (symptom_of(estate, one) >= Symptom::unknown) queues_[one.server].unexamined.push_back(&one);
+        if (symptom_of(estate, one) >= Symptom::unknown || may_still_be_rejected(estate, one))
+            queues_[one.server].unexamined.push_back(&one);
 }
 
 void QueueEvidence::add_preview_assumption(ServerId server, std::vector<Assumed>& assumptions) const {
@@ -121,11 +122,19 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) {
     auto const* baseline = repaired_baseline(estate_, waiting);
     if (baseline != nullptr && symptom == Symptom::failed_connection)
         examine_old_connection(*baseline, waiting, queues);
-    bool const is_set_aside =
+    bool const is_repaired =
         baseline != nullptr && !security_fault_remains(*baseline, estate_, waiting, fixed_baselines_);
+    // If a server's setup follows the export, a generated fix for it may be as old as that setup.
+    bool const is_set_aside = is_repaired && baseline == &estate_.preview()->baseline;
     auto const trip = trip_at_export(estate_, waiting);
-    Failure const failure{warning_about(waiting, symptom, trip), routes_explain(waiting, symptom, trip),
-                          symptom};
+    Failure failure{warning_about(waiting, symptom, trip), routes_explain(waiting, symptom, trip), symptom};
+    if (is_repaired)
+        failure.warning.advice =
+            "The generated fix may have run before the export. If it has not, list the setup scripts as file "
+            "arguments before the export, and the fix after it.";
+    else if (symptom == Symptom::ended)
+        failure.warning.advice =
+            "Export the queue with newest_enqueue_time, to see whether dialogs are still being rejected.";
     auto const record = [&](Key const& key) {
         if (is_set_aside) {
             queues.set_aside.emplace(key, waiting.message.sent_by);
@@ -139,6 +148,10 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) {
                                  any_of(check_dialog(estate_, waiting, trip), [](Diagnostic const& one) {
                                      return one.severity == Severity::error;
                                  });
+    // A status that is not recognized, such as one in another language, may report a failed connection too.
+    bool const may_be_connection =
+        symptom == Symptom::failed_connection || (symptom == Symptom::other_failure && !has_known_cause &&
+                                                  known_status(*waiting.transmission_status) == nullptr);
     auto const& service = waiting.message.to_service_name.text();
     for (auto const& hop : trip.outward().hops) {
         if (hop.previous) continue;
@@ -148,8 +161,7 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) {
             record({next_of(hop), sender, service, identifier_at(trip.outward(), hop)});
             record({next_of(hop), sender, service, every_identifier});
         }
-        if (hop.link && symptom == Symptom::failed_connection && !failure.is_explained)
-            record({next_of(hop), {}, "", ""});
+        if (hop.link && may_be_connection && !failure.is_explained) record({next_of(hop), {}, "", ""});
     }
 }
 

@@ -57,9 +57,11 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
         if (one.transmission_status) one.dialog.source = MessageSource::transmission_queue;
         if (one.dialog.source == MessageSource::event_notification && !one.from_service)
             one.from_service.emplace(std::string(built_in_services.front()));
+        one.may_have_newer_messages |= one.dialog.count > 1 && !one.dialog.newest_enqueue_time;
         auto const [known, is_new] = distinct.try_emplace(conversation_key(one), distinct.size());
         index.order.push_back(known->second);
         if (!is_new) {
+            index.conversations[known->second].may_have_newer_messages |= one.may_have_newer_messages;
             auto& dialog = index.conversations[known->second].dialog;
             dialog.count += one.dialog.count;
             dialog.newest_enqueue_time = std::max({dialog.newest_enqueue_time, dialog.enqueue_time,

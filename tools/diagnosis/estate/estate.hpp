@@ -33,6 +33,8 @@ struct Conversation {
     Place place = {};
     /// No such message is known; only a route suggests that one may be sent.
     bool is_implied = false;
+    /// A grouped row gives only the time of its oldest message. The estate fills this in.
+    bool may_have_newer_messages = false;
 
     [[nodiscard]] bool is_waiting() const {
         return transmission_status || dialog.source == MessageSource::transmission_queue;

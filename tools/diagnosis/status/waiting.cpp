@@ -115,23 +115,20 @@ std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conv
 std::optional<Waiting> waiting_for(Estate const& estate, Conversation const& asked) {
     Waiting total;
     std::uint64_t ended = 0;
-    bool may_be_recent = false;
     for (auto const* one : rows_for(estate, asked)) {
         auto const row = waiting_of(estate, *one);
         if (!row) continue;
         total.add(*row);
-        if (row->symptom != Symptom::ended) continue;
-        ended += row->count;
-        may_be_recent |= row->count > 1 && !one->dialog.newest_enqueue_time &&
-                         status_kind(one->transmission_status.value_or("")) == StatusKind::ended_with_error;
+        if (row->symptom == Symptom::ended) ended += row->count;
     }
     if (ended > 0)
         total.leftovers = fmt::format(" Ended conversations account for {}.", counted(ended, "message"));
-    if (may_be_recent)
-        total.leftovers +=
-            " Some ended with an error. To see whether dialogs are still being rejected, export "
-            "newest_enqueue_time too.";
     return total.count > 0 ? std::optional(total) : std::nullopt;
+}
+
+bool may_still_be_rejected(Estate const& estate, Conversation const& conversation) {
+    return conversation.may_have_newer_messages && symptom_of(estate, conversation) == Symptom::ended &&
+           status_kind(conversation.transmission_status.value_or("")) == StatusKind::ended_with_error;
 }
 
 std::string unclaimed_identifier_sentence(Estate const& estate, Conversation const& asked) {

@@ -56,6 +56,9 @@ std::optional<Waiting> waiting_of(Estate const& estate, Conversation const& conv
 /// identifier than the one that it specifies. Empty if there are none.
 std::optional<Waiting> waiting_for(Estate const& estate, Conversation const& asked);
 
+/// Whether the oldest of these rejected messages is a leftover, and the export does not date the newest.
+bool may_still_be_rejected(Estate const& estate, Conversation const& conversation);
+
 /// For a new dialog that arrives: why those of these messages that are stuck with an unclaimed broker
 /// identifier do not count, after a space. Empty if there are none.
 std::string unclaimed_identifier_sentence(Estate const& estate, Conversation const& asked);

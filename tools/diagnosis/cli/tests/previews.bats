@@ -82,6 +82,18 @@ fix_unblocks() {
     [[ $output != *'had not run'* ]]
 }
 
+@test "a generated fix earns 'arrives' only if the order shows that it is newer than the queue" {
+    server shop Orders depot Stock STARTED
+    server depot Stock shop Orders STARTED
+    printf '%s\n' server_name,database_name,to_service_name,from_service_name,transmission_status,enqueue_time \
+        'shop,App,Stock,Orders,,2020-01-01 10:00:00' >queue.csv
+    run -1 ssbroute where --check --fix fix.sql shop.sql shop-route.sql queue.csv depot.sql
+    run -0 ssbroute where --json shop.sql shop-route.sql queue.csv depot.sql fix.sql
+    contains '"verdict":"cannot-tell"' 'list the setup scripts as file arguments before the export'
+    run -0 ssbroute where --json shop.sql shop-route.sql depot.sql queue.csv fix.sql
+    contains '"verdict":"arrives"'
+}
+
 # Writes fix.sql, and five copies that have nothing left to repair.
 six_fixes() {
     stopped_target
@@ -125,19 +137,18 @@ past_migrations() {
     migrations=(shop.sql fix.sql spare.sql shop-route.sql)
 }
 
-@test "the first script that moves past its server's export gets a warning, which fails no check" {
+@test "a script that would move past its server's export is refused" {
     past_migrations
     for export in shop.json --instance=shop=shop.json; do
-        run -0 ssbroute lint --fail-on warning "${migrations[@]}" "$export" --instance depot=depot.sql
-        contains 'spare.sql: warning: ' 'follows a generated fix' shop.json 'list all exports after them' 'no --instance'
-        [ "$(grep -c 'generated fix' <<<"$output")" -eq 1 ]
+        run -2 ssbroute lint "${migrations[@]}" "$export" --instance depot=depot.sql
+        contains 'spare.sql: ' 'follows a generated fix' shop.json 'list the exports last'
     done
     ssbroute import shop.sql >saved.json
-    run -0 ssbroute lint depot.sql fix.sql shop-route.sql --instance shop=saved.json
-    contains 'shop-route.sql: warning: ' saved.json 'replace a saved import'
+    run -2 ssbroute lint depot.sql fix.sql shop-route.sql --instance shop=saved.json
+    contains 'shop-route.sql: ' saved.json 'replace it with its exports'
 }
 
-@test "a script that passes no export of its own server gets no such warning" {
+@test "a script that passes no export of its own server is accepted" {
     past_migrations
     sed s/SHOP/depot/ spare.sql >other.sql
     sed s/shop/depot/ shop.json >depot.json
