@@ -54,7 +54,8 @@ void add_unseen_tables(Server const& server, std::vector<Assumed>& unseen) {
         // Most people leave the routes of msdb as they are.
         bool const lacks_routes = database != nullptr && database != &server.instance.msdb() &&
                                   has_only_assumed_routes(server, *database);
-        if (lacks_routes || one.unknown == Unknown::statement || one.unknown == Unknown::host_name)
+        if (lacks_routes || one.unknown == Unknown::statement || one.unknown == Unknown::host_name ||
+            one.unknown == Unknown::lifetimes)
             unseen.push_back(assumed_on(server, one));
     }
     for (auto const& one : server.discarded) unseen.push_back(discard_assumption(server, one.first));

@@ -49,6 +49,7 @@ command_tests += files(
     'tests/lint.bats',
     'tests/live_servers.bats',
     'tests/output_files.bats',
+    'tests/partial_exports.bats',
     'tests/previews.bats',
     'tests/simulated_failures.bats',
     'tests/where.bats',

@@ -218,6 +218,12 @@ void InstanceWriter::write_services(Database const& database) {
 
 void InstanceWriter::write_routes(Database const& database) {
     auto routes = database.routes.as_given();
+    if (auto const known = facts().databases.find(database.name); known != facts().databases.end())
+        for (auto const& doubted : known->second.doubted_routes)
+            if (doubted.second.statement == missing_default_route)
+                leave_out(
+                    fmt::format("database '{}' may have AutoCreatedLocal, which the export does not list",
+                                database.name));
     // Every new database has AutoCreatedLocal as its first route. Sources disagree about master.
     if (is_named(database, "master"))
         script_.add_if(route_exists("AutoCreatedLocal"), "DROP ROUTE AutoCreatedLocal;");

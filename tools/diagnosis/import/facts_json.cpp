@@ -86,6 +86,7 @@ auto json_members(ServerFacts const&) {
         json_member("is_provisional", &ServerFacts::is_provisional),
         json_member("listener_groups", &ServerFacts::listener_groups),
         json_member("exported_at", &ServerFacts::exported_at),
+        json_member("has_older_parts", &ServerFacts::has_older_parts),
         json_member("are_queues_empty", &ServerFacts::are_queues_empty),
         json_member("endpoint", &ServerFacts::endpoint), json_member("databases", &ServerFacts::databases));
 }

@@ -442,7 +442,7 @@ void Importer::load_given_instances() {
         if (background.facts.exported_at) sequence_.add_databases(server, 0);
         if (has_any_configuration(background.facts))
             partly_saved_times_[server.name()] = background.facts.exported_at;
-        if (has_databases_routes_and_services(background.facts))
+        if (has_databases_routes_and_services(background.facts) && !background.facts.has_older_parts)
             saved_times_[server.name()] = background.facts.exported_at;
     }
     given_.clear();
@@ -489,11 +489,10 @@ std::optional<Error> Importer::apply_export(ServerExport const& exported, Server
     }
     bool const has_configuration = diagnosis::any_of(exported.content().views, is_configuration);
     if (has_configuration && time && time < partly_saved_times_[server.name()])
-        return Error{
-            "",
-            fmt::format("{} is older than a saved import that has only part of the same server, so the two "
-                        "cannot be merged; give the original exports instead of the saved import",
-                        known_as(file.name))};
+        return Error{"",
+                     fmt::format("{} is older than part of a saved import of the same server, so the two "
+                                 "cannot be merged; give the original exports instead of the saved import",
+                                 known_as(file.name))};
     sequence_.replace_older(exported, server);
     placeholders_.reveal(rows, assignment_.changed_identifiers, server, servers_, result_.messages);
     if (rows.is_whole) server.skipped_changes().clear();

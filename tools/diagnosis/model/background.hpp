@@ -19,6 +19,7 @@ enum class Unknown : std::uint8_t {
     port,       ///< the port of its Service Broker endpoint
     statement,  ///< whether a statement was executed, or what it did
     host_name,  ///< whether two names mean the same server
+    lifetimes,  ///< whether the routes of a database have expired
 };
 
 struct UnknownEntry {
@@ -32,6 +33,7 @@ inline constexpr std::array unknowns = {
     UnknownEntry{Unknown::port, "port-not-given"},
     UnknownEntry{Unknown::statement, "statement-not-evaluated"},
     UnknownEntry{Unknown::host_name, "host-name-assumed"},
+    UnknownEntry{Unknown::lifetimes, "lifetimes-not-given"},
 };
 
 constexpr std::string_view id(Unknown unknown) { return unknowns[static_cast<std::size_t>(unknown)].id; }

@@ -36,7 +36,7 @@ inline constexpr std::string_view timer_without_send = "the dialog gets a timer,
 inline constexpr std::string_view notification_created_again =
     "the event notification is created again without a DROP";
 /// The reason given when a query may have filtered the default route out of an export.
-inline constexpr std::string_view missing_default_route = "the export has no row for AutoCreatedLocal";
+inline constexpr std::string_view missing_default_route = "the query may have filtered out AutoCreatedLocal";
 
 /// Microsoft documents the broker of master as disabled and unchangeable.
 inline bool is_master(std::string_view database) { return ascii::equal_without_case(database, "master"); }
@@ -144,6 +144,8 @@ struct ServerFacts {
     ByName<std::string> listener_groups = {};
     /// The server's UTC time in its newest export.
     std::optional<UtcTime> exported_at = {};
+    /// Some facts come from an export before that time.
+    bool has_older_parts = false;
     /// Unset if sys.transmission_queue was not exported. False if it had rows, or if rows may be missing.
     std::optional<bool> are_queues_empty = {};
     /// The short or qualified names that are assumed to mean this server, and the files that use each.

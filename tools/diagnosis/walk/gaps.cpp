@@ -155,7 +155,9 @@ std::optional<Gap> service_gap(Estate const& estate, Walk const& walk, Hop const
 }
 
 bool depends_on(TableLookup const& lookup, Assumption const& assumption) {
-    return ascii::equal_without_case(lookup.table, assumption.database) && lookup.is_unnamed;
+    return ascii::equal_without_case(lookup.table, assumption.database) &&
+           (assumption.unknown == Unknown::lifetimes ? lookup.route && !lookup.route->lifetime
+                                                     : lookup.is_unnamed);
 }
 
 bool depends_on(Decision const& decision, Assumption const& assumption) {

@@ -497,6 +497,7 @@ Complaints Server::set_routes(std::string_view database, std::vector<Route> rout
     entry.routes = {};
     entry.facts.routes.clear();
     entry.is_known = entry.knows_routes = true;
+    entry.facts.lacks_lifetimes = false;
     entry.facts.doubted_routes.clear();
     entry.facts.doubted_routing.clear();
     entry.facts.dropped_routing.clear();
@@ -588,6 +589,7 @@ void Server::restore(Background const& background) {
                 loaded_addresses_.clear();
                 break;
             case Unknown::statement:
+            case Unknown::lifetimes:
             case Unknown::host_name: break;  // the facts have these
         }
     }
@@ -604,6 +606,11 @@ Background Server::background() const {
             if (has_no_contract(entry, service))
                 result.services_without_contract.push_back({entry.name, service.text()});
         });
+        if (entry.facts.lacks_lifetimes)
+            result.assumptions.push_back(
+                {Unknown::lifetimes, entry.name,
+                 fmt::format("no route of {} has expired (the export has no lifetime column)",
+                             in_quotes(entry.name))});
         if (entry.knows_routes) return;
         auto const* route = entry.routes.find(auto_created_local().name);
         bool const is_untouched = entry.routes.size() == 1 && route != nullptr;

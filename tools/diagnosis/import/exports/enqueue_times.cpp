@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <set>
 
+#include "diagnosis/import/exports/times.hpp"
 #include "diagnosis/model/message_age.hpp"
 
 namespace ssbroute::formats {
@@ -11,6 +12,16 @@ std::vector<Reported> settle_enqueue_times(std::vector<ExportedMessage>& message
     std::vector<Reported> reported;
     std::set<Severity> seen;
     for (auto& one : messages) {
+        if (auto& sent = one.dialog.enqueue_time;
+            one.may_be_shifted &&
+            message_age(sent->after_seconds(widest_zone_seconds), end) != MessageAge::backlog) {
+            sent.reset();
+            if (seen.insert(Severity::warning).second)
+                reported.push_back(
+                    omission(one.place, Severity::warning,
+                             "sys.transmission_queue: /Date(...)/ may be off by a time zone, so the age of "
+                             "recent messages is unknown; use Export-Csv instead of ConvertTo-Json"));
+        }
         if (!one.ambiguous_time) continue;
         auto const [earlier, later] = *one.ambiguous_time;
         auto const later_age = message_age(later, end);

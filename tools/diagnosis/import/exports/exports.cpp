@@ -5,12 +5,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <iterator>
+#include <map>
 #include <span>
 #include <unordered_map>
 #include <unordered_set>
 #include <utility>
 
 #include "diagnosis/import/exports/ignored_columns.hpp"
+#include "diagnosis/import/exports/required_columns.hpp"
 #include "diagnosis/import/exports/text_lines.hpp"
 #include "diagnosis/import/exports/view_rows.hpp"
 #include "model/ascii.hpp"
@@ -18,32 +20,6 @@
 
 namespace ssbroute::formats {
 namespace {
-
-// Without these, no row of the view can be read rightly.
-std::vector<Column> required_columns(CatalogueView view, Nulls nulls) {
-    switch (view) {
-        case CatalogueView::databases:
-        case CatalogueView::service_contract_usages:
-        case CatalogueView::remote_service_bindings:
-        case CatalogueView::availability_group_listeners:
-        case CatalogueView::server_properties: return {};
-        case CatalogueView::routes:
-            if (nulls == Nulls::left_out) return {Column::name, Column::address};
-            return {Column::name, Column::address, Column::remote_service_name, Column::broker_instance};
-        case CatalogueView::services: return {Column::name};
-        case CatalogueView::service_broker_endpoints: return {Column::is_message_forwarding_enabled};
-        case CatalogueView::tcp_endpoints: return {Column::name, Column::port};
-        case CatalogueView::transmission_queue: return {Column::to_service_name};
-    }
-    return {};
-}
-
-std::string_view why_required(Column column) {
-    if (column == Column::remote_service_name) return ", without which each route would match any service";
-    if (column == Column::broker_instance)
-        return ", the identifier, without which each route would match any database";
-    return "";
-}
 
 // `HOST` or `HOST\INSTANCE`; nothing if the row names no more than a machine.
 std::optional<std::string> server_name_in(RowValues const& row) {
@@ -138,14 +114,17 @@ private:
         has_several_servers_ = has_several_servers(tables);
         servers_ = std::vector<ServerRows>(has_several_servers_ ? 0 : 1);
         indexes_.clear();
-        has_queue_ = false;
+        has_queue_ = lacks_lifetimes_ = false;
         unlabeled_names_.clear();
         has_tables_per_database_ = std::count_if(tables.begin(), tables.end(), [](Table const& table) {
                                        return view_of(KnownColumns(table.columns)) == CatalogueView::routes;
                                    }) > 1;
         for (auto const& table : tables) read(table);
         if (servers_.empty()) servers_.emplace_back();
-        for (auto& server : servers_) server.has_queue = has_queue_;
+        for (auto& server : servers_) {
+            server.has_queue = has_queue_;
+            server.lacks_lifetimes = lacks_lifetimes_;
+        }
         auto& first = servers_.front();
         if (!has_several_servers_ && is_collection_result(tables)) {
             first.is_whole = true;
@@ -188,10 +167,19 @@ private:
     void read(Table const& table) {
         KnownColumns const columns(table.columns);
         auto view = view_named(table.name);
-        if (!view && !columns.has(Column::view_name)) view = view_of(columns);
-        if (view && !has_required(table, *view, columns)) return;
-        report_repeated(table, columns);
+        if (!view && !columns.has(Column::view_name)) {
+            auto const views = views_of(columns);
+            if (views.size() > 1)
+                return report(
+                    table.position, Severity::error,
+                    fmt::format(
+                        "the table has columns of both {} and {}; export each view with its own query",
+                        name(views[0]), name(views[1])));
+            view = view_of(columns);
+        }
         reported_in_table_.clear();
+        readable_views_.clear();
+        if (view && !is_readable(table, *view, columns)) return;
         if (table.rows.empty() && view) return read_empty(table, *view, columns);
         std::optional<std::size_t> database_column;
         if (view != CatalogueView::databases && view != CatalogueView::service_broker_endpoints &&
@@ -201,8 +189,9 @@ private:
             report_omission(table.position, Severity::note, std::move(*remark));
         std::vector<SkippedValue> skipped;
         for (auto const& row : rows_to_read(table, view, columns)) {
-            if (auto const of_row = columns.has(Column::view_name) ? view_of_row(row, columns) : view)
-                read(*of_row, RowValues(*of_row, row, columns, &skipped));
+            if (auto const of_row = columns.has(Column::view_name) ? view_of_row(row, columns) : view;
+                of_row && is_readable(table, *of_row, columns))
+                read(*of_row, RowValues(*of_row, row, columns, &skipped), table.nulls);
             for (auto const& [column, fault] : std::exchange(skipped, {}))
                 if (reported_in_table_.emplace(name(column)).second)
                     report_omission(fault.position, Severity::warning,
@@ -244,25 +233,21 @@ private:
         return rows;
     }
 
-    bool has_required(Table const& table, CatalogueView view, KnownColumns const& columns) {
-        bool const says_only_databases =
-            columns.has(Column::database_name) && columns.count() == 1 && !table.rows.empty();
-        if (says_only_databases || (table.columns.empty() && table.rows.empty())) return true;
-        auto const required = required_columns(view, table.nulls);
-        auto const missing = std::find_if(required.begin(), required.end(),
-                                          [&](Column column) { return !columns.has(column); });
-        if (missing == required.end()) return true;
-        report(table.position, Severity::error,
-               fmt::format("{}: missing column {}{}{}", name(view), name(*missing), why_required(*missing),
-                           table.is_ruled ? console_advice : ""));
-        return false;
-    }
-
-    void report_repeated(Table const& table, KnownColumns const& columns) {
-        for (std::size_t i = 0; i < column_count; ++i)
-            if (auto const column = static_cast<Column>(i); columns.is_repeated(column))
-                report_omission(table.position, Severity::warning,
-                                fmt::format("column {} is repeated; the first is read", name(column)));
+    // Reports the reason once for each view of the table.
+    bool is_readable(Table const& table, CatalogueView view, KnownColumns const& columns) {
+        if (auto const known = readable_views_.find(view); known != readable_views_.end())
+            return known->second;
+        if (view == CatalogueView::event_notifications) {
+            met(view);
+            report_omission(
+                table.position, Severity::note,
+                "skipped sys.event_notifications; to check them, add the scripts that create them");
+            return readable_views_[view] = false;
+        }
+        auto const missing = missing_required_column(table, view, columns);
+        if (missing) report(table.position, Severity::error, *missing);
+        lacks_lifetimes_ |= view == CatalogueView::routes && !missing && !shows_lifetimes(table, columns);
+        return readable_views_[view] = !missing;
     }
 
     // Rows are about to go to the default database, although an unknown column seems to name another one.
@@ -323,9 +308,9 @@ private:
         if (!has_met(view)) result_.views.push_back(view);
     }
 
-    void read(CatalogueView view, RowValues const& row) {
+    void read(CatalogueView view, RowValues const& row, Nulls nulls) {
         met(view);
-        if (auto const fault = row.fault_of_row()) return report(*fault);
+        if (auto const fault = row.fault_of_row(nulls)) return report(*fault);
         auto* server = server_of(row);
         if (server == nullptr) return;
         switch (view) {
@@ -340,7 +325,9 @@ private:
             case CatalogueView::remote_service_bindings:
                 return read_element(row, server->bindings, binding_row);
             case CatalogueView::availability_group_listeners: return read_listener(row, *server);
+            case CatalogueView::event_notifications: return;
             case CatalogueView::server_properties:
+                server->has_properties = true;
                 if (auto properties = parsed(row, properties_row))
                     server->properties = std::move(*properties);
         }
@@ -474,9 +461,11 @@ private:
     std::vector<ServerRows> servers_;
     bool has_several_servers_ = false;
     bool has_queue_ = false;
+    bool lacks_lifetimes_ = false;
     bool has_tables_per_database_ = false;
     std::unordered_map<std::string, std::size_t> indexes_;  // of servers, by lower-case name
     std::unordered_set<std::string> reported_in_table_;
+    std::map<CatalogueView, bool> readable_views_;  // of the current table
     // The first table that has each route or service without naming its database.
     std::unordered_map<std::string, Table const*> unlabeled_names_;
 };

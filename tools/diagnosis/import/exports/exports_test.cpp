@@ -230,11 +230,70 @@ TEST(ExportedRoutes, KeepWhatTheServerKeeps) {
         ElementsAre(" R:  Svc  x NULL nowhere NULL"));
 }
 
-TEST(ExportedRoutes, HaveEachColumnOnce) {
-    auto const found = read("name,address,name,remote_service_name,broker_instance\nR,LOCAL,A,,\n", "A");
-    EXPECT_THAT(reported(found.exported),
-                ElementsAre("1:1 warning: column name is repeated; the first is read"));
-    EXPECT_THAT(routes(found, "A"), ElementsAre("R: NULL NULL NULL LOCAL NULL"));
+TEST(ExportedRoutes, HaveOneValueForEachColumn) {
+    std::string const header =
+        "name,remote_service_name,broker_instance,address,route_name,route_id,route_id\n";
+    for (
+        auto const& text : std::vector<std::string>{
+            header + "R,S,,LOCAL,Q,1,1\n", header + "R,S,,LOCAL,,1,1\n",
+            R"([{"name": "R", "remote_service_name": null, "broker_instance": null, "address": "LOCAL", "remote_service_name": "S"}])",
+            R"(<row name="R" remote_service_name="S" address="LOCAL" address="TRANSPORT"/>)"})
+        EXPECT_THAT(faults_of_export(text), ElementsAre(HasSubstr("twice, with different values"))) << text;
+    auto const found = read(header + "R,S,,LOCAL,R,1,2\n", "A");
+    EXPECT_THAT(reported(found.exported), IsEmpty());
+    EXPECT_THAT(routes(found, "A"), ElementsAre("R: S NULL NULL LOCAL NULL"));
+}
+
+TEST(ExportedDatabases, MayHaveAColumnForEachKindOfRole) {
+    std::string const header = "name,is_broker_enabled,role_desc,mirroring_role_desc\n";
+    EXPECT_THAT(faults_of_export(header + "A,1,PRIMARY,NULL\nB,1,,MIRROR\n"), IsEmpty());
+    EXPECT_THAT(faults_of_export(header + "A,1,PRIMARY,MIRROR\n"), ElementsAre(HasSubstr("twice")));
+}
+
+TEST(ExportedRoutes, NeedAColumnThatMayNotHaveBeenSelected) {
+    for (auto const* text :
+         {R"([{"name": "R", "remote_service_name": "S", "address": "LOCAL", "lifetime": null}])",
+          R"([{"name": "R", "remote_service_name": "S", "address": "LOCAL", "lifetime": "NULL"}])",
+          R"([{"name": "R", "remote_service_name": "S", "address": "LOCAL", "lifetime": {}}])",
+          R"([{"name": "R", "remote_service_name": "S", "address": "LOCAL", "broker_id": "1A"}])",
+          R"([{"name": "R", "route_id": 1, "service_name": "S", "address": "LOCAL"}])",
+          R"([{"name": "R", "address": "LOCAL"}])",
+          R"(<row name="R" remote_service_name="S" address="LOCAL"><lifetime xsi:nil="true"/></row>)"})
+        EXPECT_THAT(faults_of_export(text), ElementsAre(HasSubstr("INCLUDE_NULL_VALUES"))) << text;
+}
+
+TEST(ExportedRoutes, MayOmitAColumnThatIsNullInEveryRow) {
+    for (auto const* text :
+         {R"([{"name": "R", "remote_service_name": "S", "address": "LOCAL"}])",
+          R"([{"name": "R", "route_id": 1, "principal_id": 1, "address": "LOCAL"}])",
+          R"([{"name": "R", "remote_service_name": null, "broker_instance": null, "address": "LOCAL"}])",
+          R"([{"name": "AutoCreatedLocal", "address": "LOCAL"}])",
+          R"(<sys.routes name="R" address="LOCAL"/>)"}) {
+        auto const found = read(text, "A");
+        EXPECT_THAT(reported(found.exported), IsEmpty()) << text;
+        EXPECT_THAT(routes(found, "A"), SizeIs(1)) << text;
+    }
+}
+
+TEST(ExportedRoutes, AreRefusedInAJoinWithAnotherView) {
+    for (auto const& [column, view] : {std::pair("is_broker_enabled", "sys.databases"),
+                                       {"service_id", "sys.services"},
+                                       {"to_service_name", "sys.transmission_queue"}})
+        EXPECT_THAT(
+            faults_of_export(
+                fmt::format("name,remote_service_name,broker_instance,address,{}\nR,S,,LOCAL,1\n", column)),
+            ElementsAre(testing::AllOf(HasSubstr("error"), HasSubstr("sys.routes"), HasSubstr(view))));
+}
+
+TEST(ExportedRoutes, DoNotIncludeEventNotifications) {
+    auto const found = read(
+        "name,remote_service_name,broker_instance,address\nR,S,,LOCAL\n"
+        "name,parent_class,service_name,broker_instance\nBlocked,100,Alerts,1A\n",
+        "A");
+    EXPECT_THAT(reported(found.exported), ElementsAre(HasSubstr("note: skipped sys.event_notifications")));
+    EXPECT_THAT(routes(found, "A"), ElementsAre("R: S NULL NULL LOCAL NULL"));
+    EXPECT_THAT(faults_of_export("name,remote_service_name,service_name,broker_instance\nR,S,S,1A\n"),
+                ElementsAre(HasSubstr("missing column address")));
 }
 
 // sys.services.

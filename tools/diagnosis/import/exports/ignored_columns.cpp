@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "diagnosis/import/exports/values.hpp"
 #include "model/ascii.hpp"
 #include "text/phrases.hpp"
 #include "text/utf_8.hpp"
@@ -30,7 +31,7 @@ std::vector<Column> significant_columns(CatalogueView view) {
 }
 
 // The views' own columns that no answer depends on, and those that PowerShell adds.
-bool is_irrelevant_column(std::string const& header) {
+bool is_irrelevant_column(CatalogueView view, std::string const& header) {
     constexpr std::array<std::string_view, 26> names = {"conversation_handle",
                                                         "from_broker_instance",
                                                         "message_sequence_number",
@@ -58,10 +59,27 @@ bool is_irrelevant_column(std::string const& header) {
                                                         "pscomputername",
                                                         "runspaceid"};
     auto const lower = ascii::lower(header);
-    return lower.ends_with("_id") || std::find(names.begin(), names.end(), lower) != names.end();
+    // In a table of routes, a column such as broker_id may hold the broker identifier.
+    bool const is_id = view == CatalogueView::routes ? lower == "principal_id" || lower == "database_id"
+                                                     : lower.ends_with("_id");
+    return is_id || std::find(names.begin(), names.end(), lower) != names.end();
 }
 
 }  // namespace
+
+std::vector<std::size_t> unused_columns(Table const& table, CatalogueView view, KnownColumns const& columns) {
+    std::vector<bool> has_value(columns.size());
+    for (auto const& row : table.rows)
+        for (auto const& cell : row.cells)
+            if (!has_value[cell.column] && !is_null(cell, std::nullopt)) has_value[cell.column] = true;
+    std::vector<std::size_t> unused;
+    for (std::size_t i = 0; i < columns.size(); ++i) {
+        auto const column = columns.at(i);
+        bool const is_used = column && (reads(view, *column) || *column >= Column::route_id);
+        if (has_value[i] && !is_used && !is_irrelevant_column(view, table.columns[i])) unused.push_back(i);
+    }
+    return unused;
+}
 
 std::optional<std::string> ignored_columns(Table const& table, CatalogueView view,
                                            KnownColumns const& columns, std::optional<std::size_t> excepted) {
@@ -69,17 +87,11 @@ std::optional<std::string> ignored_columns(Table const& table, CatalogueView vie
     for (auto const column : significant_columns(view))
         if (!columns.has(column)) lacking.push_back(name(column));
     bool const is_collected = table.result != 0;
-    if (columns.count() == columns.size() || (lacking.empty() && !is_collected)) return std::nullopt;
+    if (lacking.empty() && !is_collected) return std::nullopt;
 
-    std::vector<bool> has_value(columns.size());
-    for (auto const& row : table.rows)
-        for (auto const& cell : row.cells)
-            if (!cell.text.empty() && cell.text != "NULL") has_value[cell.column] = true;
     std::vector<std::string> ignored;
-    for (std::size_t i = 0; i < columns.size(); ++i)
-        if (auto const& header = table.columns[i];
-            has_value[i] && i != excepted && !column_named(header) && !is_irrelevant_column(header))
-            ignored.push_back("'" + header + "'");
+    for (auto const index : unused_columns(table, view, columns))
+        if (index != excepted) ignored.push_back("'" + table.columns[index] + "'");
     if (ignored.empty()) return std::nullopt;
     auto text = fmt::format("{}: skipped the unknown {} {}", name(view), inflected(ignored.size(), "column"),
                             shortened(fmt::format("{}", fmt::join(ignored, ", "))));

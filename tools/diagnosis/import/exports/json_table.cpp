@@ -17,7 +17,7 @@ class RowBuilder {
 public:
     RowBuilder(UnbrokenText const& text, NestedRows& rows) : text_(text), rows_(rows) {}
 
-    static bool null() { return true; }
+    bool null() { return add("", Quoted::no); }
     bool boolean(bool value) { return add(value ? "true" : "false", Quoted::no); }
     bool number_integer(Json::number_integer_t value) { return add(std::to_string(value), Quoted::no); }
     bool number_unsigned(Json::number_unsigned_t value) { return add(std::to_string(value), Quoted::no); }
@@ -28,7 +28,11 @@ public:
     static bool binary(Json::binary_t& /*value*/) { return false; }
 
     bool start_object(std::size_t /*size*/) { return open(Is::object); }
-    bool end_object() { return close(); }
+    // Windows PowerShell writes NULL as {}.
+    bool end_object() {
+        bool const is_null = rows_.is_empty();
+        return close() && (!is_null || null());
+    }
     bool start_array(std::size_t /*size*/) { return open(Is::array); }
     bool end_array() { return close(); }
 

@@ -17,6 +17,7 @@ exports_library = static_library(
         'json_table.cpp',
         'listed_table.cpp',
         'nested_rows.cpp',
+        'required_columns.cpp',
         'ruled_table.cpp',
         'server_rows.cpp',
         'surroundings.cpp',

@@ -1,5 +1,6 @@
 #include "diagnosis/import/exports/nested_rows.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace ssbroute::formats {
@@ -30,7 +31,8 @@ void NestedRows::add(std::string const& column, std::string text, Quoted quoted)
 
 void NestedRows::close() {
     auto& [table, row, is_empty] = open_.back();
-    if (!row.cells.empty()) {
+    auto const is_value = [](Cell const& cell) { return cell.quoted == Quoted::yes || !cell.text.empty(); };
+    if (std::any_of(row.cells.begin(), row.cells.end(), is_value)) {
         tables_[table].add(std::move(row));
         if (++rows_ > most_rows) exceeded_limit_ = too_many_rows;
     }
@@ -42,6 +44,7 @@ std::vector<Table> NestedRows::take() {
     result.reserve(tables_.size());
     for (std::size_t i = 0; i < tables_.size(); ++i) {
         auto table = tables_[i].take();
+        if (table.rows.empty()) table.columns.clear();
         if (!table.columns.empty() || !has_names_below_[i]) result.push_back(std::move(table));
     }
     *this = {};

@@ -76,6 +76,8 @@ private:
         update(facts.version, rows_.properties.version);
         update(facts.is_managed_instance, rows_.properties.is_managed_instance);
         update(facts.login_sees_everything, rows_.properties.is_sysadmin);
+        if (facts.exported_at && facts.exported_at < rows_.properties.utc_time)
+            facts.has_older_parts = !rows_.is_whole;
         facts.exported_at = std::max(facts.exported_at, rows_.properties.utc_time);
         for (auto const& name : {rows_.name(), rows_.machine_name.value_or("")})
             if (auto const host = ServerIdentity::parse(name).host; !diagnosis::is_loopback_host(host))
@@ -274,8 +276,19 @@ private:
         for (auto const& route : routes)
             if (server_.is_route_dropped(rows.database, route.name)) replaced.push_back(route.name);
         report_replaced(rows, "routes", replaced);
+        // Many queries filter out the default route, so only the collection query shows that it was dropped.
+        Change const default_route{Aspect::route, Action::adds, rows.database, "AutoCreatedLocal"};
+        bool const may_be_filtered = !rows_.is_whole && !rows_.has_properties &&
+                                     (server_.has_route(rows.database, default_route.object) ||
+                                      server_.doubt_on_object(default_route) != nullptr);
+        // The default route is created without a lifetime.
+        bool const may_expire = std::any_of(routes.begin(), routes.end(), [&](Route const& route) {
+            return route.name != default_route.object;
+        });
         server_.set_routes(rows.database, std::move(routes));
         server_.facts(rows.database).routes = std::move(places);
+        server_.facts(rows.database).lacks_lifetimes = rows_.lacks_lifetimes && may_expire;
+        if (may_be_filtered) server_.doubt(default_route, {rows.place, std::string(missing_default_route)});
     }
 
     template <typename Element>

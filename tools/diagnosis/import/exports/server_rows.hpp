@@ -53,6 +53,10 @@ struct ServerRows {
     std::vector<ExportedMessage> messages = {};
     /// The rows are a result of the collection query, so they describe the whole server.
     bool is_whole = false;
+    /// The export includes server_properties, which only the collection query writes.
+    bool has_properties = false;
+    /// A table of routes does not show which of them expire.
+    bool lacks_lifetimes = false;
     /// The export includes sys.transmission_queue, even if it has no rows.
     bool has_queue = false;
     /// The file is damaged, or has an error from the server.

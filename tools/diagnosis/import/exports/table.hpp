@@ -48,13 +48,13 @@ struct Cell {
 
 struct Row {
     Position position;
-    /// Empty cells are omitted.
+    /// Empty cells are omitted, except in JSON and XML, where an empty unquoted cell is a written NULL.
     std::vector<Cell> cells = {};
     /// The number of columns that this row has, if it ends early.
     std::size_t length = std::string::npos;
 };
 
-/// JSON and XML omit NULL values. Other layouts have a cell for them.
+/// JSON and XML may omit NULL values. Other layouts have a cell for them.
 enum class Nulls : bool { shown, left_out };
 
 struct Table {

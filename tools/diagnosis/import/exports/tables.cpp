@@ -73,6 +73,9 @@ public:
             if (found_.of_views.size() > most_columns)
                 found_.end = {lines_.here().position(), too_many_tables};
         }
+        // The rest of the file was not read, so this is no row that could be skipped.
+        for (auto const& fault : found_.faults)
+            if (fault.message == too_many_rows) found_.end = fault;
         add(single_objects_.take());
         if (!found_.of_views.empty())
             std::move(lookalikes_.begin(), lookalikes_.end(), std::back_inserter(found_.others));

@@ -422,8 +422,8 @@ TEST(HostileTables, HandleMegabytesOnOneLine) {
 }
 
 TEST(HostileTables, ReportExceededLimits) {
-    EXPECT_THAT(faults("name,address\n" + repeated("A,L\n", most_rows + 10)),
-                ElementsAre(HasSubstr("limit of 500,000 rows")));
+    EXPECT_THAT(end_of("name,address\n" + repeated("A,L\n", most_rows + 10)),
+                HasSubstr("limit of 500,000 rows"));
     EXPECT_THAT(end_of("[" + repeated("{\"name\":1},", most_rows + 10)), HasSubstr("limit of 500,000 rows"));
     EXPECT_THAT(end_of(repeated("name,address\n", 10'000)), HasSubstr("limit of 4,096 tables"));
     EXPECT_THAT(find_tables("name,address" + repeated(",c", most_columns)).of_views, IsEmpty());

@@ -168,6 +168,10 @@ tl::expected<UtcTime, std::string> read_time(std::string_view text) {
         fmt::format("may be {} or {}; write it in that form", times[0].text(), times[1].text()));
 }
 
+bool may_be_shifted(std::string_view text) {
+    return text.starts_with("/Date(") && text.find_first_of("+-") == std::string_view::npos;
+}
+
 std::optional<std::pair<UtcTime, UtcTime>> read_ambiguous_time(std::string_view text) {
     auto const times = times_in(trimmed(text));
     if (times.size() != 2) return std::nullopt;

@@ -1,6 +1,7 @@
 // Times as people, tools and spreadsheets write them.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,5 +19,10 @@ tl::expected<UtcTime, std::string> read_time(std::string_view text);
 
 /// Both meanings of a time whose day and month can be swapped, the earlier one first.
 std::optional<std::pair<UtcTime, UtcTime>> read_ambiguous_time(std::string_view text);
+
+/// Windows PowerShell takes a database's time for local time when it writes `/Date(...)/` without an offset,
+/// so the value can be off by its computer's time zone.
+bool may_be_shifted(std::string_view text);
+inline constexpr std::int64_t widest_zone_seconds = std::int64_t{14} * 60 * 60;
 
 }  // namespace ssbroute::formats

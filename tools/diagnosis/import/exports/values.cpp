@@ -37,11 +37,6 @@ bool means_null(std::string_view text) {
     return ascii::equal_without_case(text, "null");
 }
 
-bool is_null(Cell const& cell, Column column) {
-    if (cell.text.empty()) return true;
-    return means_null(cell.text) && (cell.quoted == Quoted::no || can_be_null(column));
-}
-
 bool ends_with(std::string_view text, std::string_view end) {
     return text.size() > end.size() && text.substr(text.size() - end.size()) == end;
 }
@@ -60,9 +55,14 @@ std::string without_number_format(std::string_view number) {
 
 }  // namespace
 
+bool is_null(Cell const& cell, std::optional<Column> column) {
+    if (cell.text.empty()) return true;
+    return means_null(cell.text) && (cell.quoted == Quoted::no || !column || can_be_null(*column));
+}
+
 RowValues::RowValues(CatalogueView view, Row const& row, KnownColumns const& columns,
                      std::vector<SkippedValue>* skipped)
-    : view_(view), row_(row), skipped_(skipped) {
+    : view_(view), row_(row), columns_(columns), skipped_(skipped) {
     // Most formats cannot tell an empty text from NULL, so both are a blank status.
     static Cell const blank{};
     if (view == CatalogueView::transmission_queue && columns.has(Column::transmission_status))
@@ -139,7 +139,27 @@ bool RowValues::has_only_its_database() const {
                        [](Cell const* cell) { return cell == nullptr; });
 }
 
-std::optional<Fault> RowValues::fault_of_row() const {
+std::optional<Column> RowValues::column_with_two_values(Nulls nulls) const {
+    std::array<std::size_t, column_count> counts{};
+    for (auto const& cell : row_.cells) {
+        auto const column = columns_.at(cell.column);
+        if (!column || !reads(view_, *column)) continue;
+        auto const* used = cells_[place(*column)];
+        if (used == nullptr || used->text.empty()) continue;
+        // role_desc and mirroring_role_desc share a column, and a database has at most one of those roles.
+        if (column == Column::role_desc && is_null(cell, column)) continue;
+        if (cell.text != used->text) return column;
+        if (column != Column::role_desc) ++counts[place(*column)];
+    }
+    // Outside JSON and XML, an empty value has no cell.
+    for (std::size_t i = 0; i < column_count && nulls == Nulls::shown; ++i)
+        if (auto const column = static_cast<Column>(i);
+            counts[i] > 0 && counts[i] < columns_.occurrences(column))
+            return column;
+    return std::nullopt;
+}
+
+std::optional<Fault> RowValues::fault_of_row(Nulls nulls) const {
     if (missing_) return fault(*missing_, "the row ends before this column");
     // The server translates a status, so it can be in any code page.
     for (std::size_t i = 0; i < cells_.size(); ++i)
@@ -147,6 +167,8 @@ std::optional<Fault> RowValues::fault_of_row() const {
                                                         cells_[i] != nullptr &&
                                                         has_lost_characters(cells_[i]->text))
             return fault(column, not_utf_8);
+    if (auto const column = column_with_two_values(nulls))
+        return fault(*column, "the row has this column twice, with different values; remove or rename one");
     for (auto const column :
          {Column::server_name, Column::from_service_name, Column::service_broker_guid, Column::database_name,
           Column::name, Column::remote_service_name, Column::broker_instance, Column::address,

@@ -25,8 +25,11 @@ struct SkippedValue {
     Fault fault;
 };
 
-/// The values of a row, by column. NULL is a missing cell or a word such as `NULL`. In a column that cannot
-/// be NULL, such a word is a name if it is quoted.
+/// NULL is an empty cell or a word such as `NULL`. In a column that cannot be NULL, such a word is a name if
+/// it is quoted.
+bool is_null(Cell const& cell, std::optional<Column> column);
+
+/// The values of a row, by column. The row and the columns must outlive it.
 class RowValues {
 public:
     /// `skipped` receives the values that `skip` is called for.
@@ -47,20 +50,22 @@ public:
 
     /// Whether a row of sys.routes or sys.services has nothing but its database name.
     [[nodiscard]] bool has_only_its_database() const;
-    /// A problem with the whole row: a truncated name or address, or missing columns.
-    [[nodiscard]] std::optional<Fault> fault_of_row() const;
+    /// A problem with the whole row: a truncated name or address, missing columns, or two values for one.
+    [[nodiscard]] std::optional<Fault> fault_of_row(Nulls nulls) const;
 
     /// Formats a fault as `sys.routes, address: MESSAGE`.
     [[nodiscard]] Fault fault(Column column, std::string_view message) const;
     void skip(Column column, Fault why) const;
 
 private:
+    [[nodiscard]] std::optional<Column> column_with_two_values(Nulls nulls) const;
     template <typename Value, typename Parse>
     [[nodiscard]] Read<std::optional<Value>> parsed(Column column, std::string_view expected,
                                                     Parse const& parse) const;
 
     CatalogueView view_;
     Row const& row_;
+    KnownColumns const& columns_;
     std::vector<SkippedValue>* skipped_;
     std::array<Cell const*, column_count> cells_{};
     std::optional<Column> missing_;

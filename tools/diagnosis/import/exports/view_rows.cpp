@@ -157,6 +157,10 @@ Read<DatabaseRow> database_row(RowValues const& row, Place const& place) {
 }
 
 Read<RouteRow> route_row(RowValues const& row, Place const& place) {
+    if (may_be_shifted(row.text(Column::lifetime).value_or("")))
+        return tl::unexpected(
+            row.fault(Column::lifetime,
+                      "/Date(...)/ may be off by a time zone; use Export-Csv instead of ConvertTo-Json"));
     FactReader read(row, place);
     return read.result(
         RouteRow{{read.take(row.required(Column::name)),
@@ -220,9 +224,12 @@ Read<ExportedMessage> message_row(RowValues const& row, Place const& place) {
             dates ? dates->second
                   : read.optional_value(Column::newest_enqueue_time, row.time(Column::newest_enqueue_time));
     }
+    if (dialog.newest_enqueue_time && may_be_shifted(*row.text(Column::newest_enqueue_time)))
+        dialog.newest_enqueue_time = dialog.newest_enqueue_time->after_seconds(widest_zone_seconds);
+    bool const is_shifted = dialog.enqueue_time && may_be_shifted(*row.text(Column::enqueue_time));
     return read.result(ExportedMessage{std::move(message), row.text(Column::transmission_status), place,
                                        optional_of<ServiceName>(row.text(Column::from_service_name)),
-                                       std::move(dialog), readings});
+                                       std::move(dialog), readings, is_shifted});
 }
 
 }  // namespace ssbroute::formats

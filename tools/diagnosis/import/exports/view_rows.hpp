@@ -55,6 +55,8 @@ struct ExportedMessage {
     DialogFacts dialog;
     /// The readings of an ambiguous enqueue_time (enqueue_times.hpp).
     std::optional<std::pair<UtcTime, UtcTime>> ambiguous_time = {};
+    /// The enqueue_time may be off by a time zone.
+    bool may_be_shifted = false;
 };
 
 Read<PropertiesRow> properties_row(RowValues const& row, Place const& place);

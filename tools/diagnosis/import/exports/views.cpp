@@ -13,7 +13,7 @@ namespace ssbroute::formats {
 namespace {
 
 // In the order of CatalogueView.
-constexpr std::array<std::string_view, 10> view_names = {"sys.databases",
+constexpr std::array<std::string_view, 11> view_names = {"sys.databases",
                                                          "sys.routes",
                                                          "sys.services",
                                                          "sys.service_broker_endpoints",
@@ -22,6 +22,7 @@ constexpr std::array<std::string_view, 10> view_names = {"sys.databases",
                                                          "sys.remote_service_bindings",
                                                          "sys.availability_group_listeners",
                                                          "sys.tcp_endpoints",
+                                                         "sys.event_notifications",
                                                          "server_properties"};
 
 struct ColumnEntry {
@@ -141,6 +142,42 @@ std::string_view name(Column column) {
         ->name;
 }
 
+bool reads(CatalogueView view, Column column) {
+    using C = Column;
+    auto const is_in = [&](std::initializer_list<Column> columns) {
+        return column <= C::database_name ||
+               std::find(columns.begin(), columns.end(), column) != columns.end();
+    };
+    switch (view) {
+        case CatalogueView::databases:
+            return is_in({C::name, C::service_broker_guid, C::is_broker_enabled, C::source_database_id,
+                          C::state_desc, C::is_read_only, C::user_access_desc, C::is_trustworthy_on,
+                          C::has_master_key, C::is_master_key_encrypted_by_server, C::has_valid_owner,
+                          C::role_desc, C::read_error, C::queue_error, C::group_id});
+        case CatalogueView::routes:
+            return is_in({C::name, C::remote_service_name, C::broker_instance, C::lifetime, C::address,
+                          C::mirror_address});
+        case CatalogueView::services:
+            return is_in({C::name, C::contracts, C::queue_schema, C::queue_name, C::is_enqueue_enabled});
+        case CatalogueView::service_broker_endpoints:
+            return is_in({C::name, C::port, C::state_desc, C::is_message_forwarding_enabled});
+        case CatalogueView::tcp_endpoints: return is_in({C::name, C::port, C::state_desc, C::type_desc});
+        case CatalogueView::transmission_queue:
+            return is_in({C::to_service_name, C::to_broker_instance, C::transmission_status, C::is_initiator,
+                          C::from_service_name, C::service_contract_name, C::message_count, C::enqueue_time,
+                          C::newest_enqueue_time});
+        case CatalogueView::service_contract_usages:
+            return is_in({C::service_name, C::service_contract_name});
+        case CatalogueView::remote_service_bindings: return is_in({C::remote_service_name});
+        case CatalogueView::availability_group_listeners:
+            return is_in({C::dns_name, C::ip_address, C::group_id});
+        case CatalogueView::server_properties:
+            return is_in({C::product_version, C::engine_edition, C::is_sysadmin, C::utc_time});
+        case CatalogueView::event_notifications: break;
+    }
+    return false;
+}
+
 std::optional<Column> column_named(std::string_view header) {
     static auto const by_key = [] {
         std::unordered_map<std::string, Column> columns;
@@ -155,10 +192,8 @@ KnownColumns::KnownColumns(std::vector<std::string> const& headers) : columns_(h
     for (std::size_t i = 0; i < headers.size(); ++i) {
         auto const column = column_named(headers[i]);
         if (!column) continue;
-        if (has(*column))
-            repeated_.set(place(*column));
-        else
-            columns_[i] = column;
+        columns_[i] = column;
+        ++occurrences_[place(*column)];
         present_.set(place(*column));
     }
 }
@@ -167,24 +202,35 @@ bool KnownColumns::has_any(std::initializer_list<Column> columns) const {
     return std::any_of(columns.begin(), columns.end(), [this](Column one) { return has(one); });
 }
 
-std::optional<CatalogueView> view_of(KnownColumns const& columns) {
+std::vector<CatalogueView> views_of(KnownColumns const& columns) {
+    std::vector<CatalogueView> views;
     bool const has_name = columns.has(Column::name);
+    bool const has_route = columns.has_any({Column::address, Column::mirror_address, Column::route_id});
     // sys.dm_broker_forwarded_messages also has to_service_name, but its messages are only being forwarded.
     if (columns.has(Column::to_service_name) && !columns.has(Column::hops_remaining))
-        return CatalogueView::transmission_queue;
-    if (columns.has(Column::is_message_forwarding_enabled)) return CatalogueView::service_broker_endpoints;
+        views.push_back(CatalogueView::transmission_queue);
+    // The broker endpoint gets its port from a join with sys.tcp_endpoints, so that counts as one view.
+    if (columns.has(Column::is_message_forwarding_enabled))
+        views.push_back(CatalogueView::service_broker_endpoints);
+    else if (has_name && columns.has(Column::port) && !columns.has(Column::dns_name) &&
+             columns.has_any({Column::type_desc, Column::endpoint_id}))
+        views.push_back(CatalogueView::tcp_endpoints);
     if (columns.has_any({Column::service_broker_guid, Column::is_broker_enabled}) &&
         columns.has_any({Column::name, Column::database_name}))
-        return CatalogueView::databases;
-    if (has_name &&
-        columns.has_any({Column::address, Column::mirror_address, Column::route_id, Column::broker_instance}))
-        return CatalogueView::routes;
+        views.push_back(CatalogueView::databases);
+    if (columns.has(Column::broker_instance) && columns.has(Column::service_name) && !has_route &&
+        !columns.has(Column::remote_service_name))
+        views.push_back(CatalogueView::event_notifications);
+    else if (has_name && (has_route || columns.has(Column::broker_instance)))
+        views.push_back(CatalogueView::routes);
     if (has_name && columns.has_any({Column::service_id, Column::service_queue_id, Column::queue_name}))
-        return CatalogueView::services;
-    if (has_name && columns.has(Column::port) && !columns.has(Column::dns_name) &&
-        columns.has_any({Column::type_desc, Column::endpoint_id}))
-        return CatalogueView::tcp_endpoints;
-    return std::nullopt;
+        views.push_back(CatalogueView::services);
+    return views;
+}
+
+std::optional<CatalogueView> view_of(KnownColumns const& columns) {
+    auto const views = views_of(columns);
+    return views.empty() ? std::nullopt : std::optional(views.front());
 }
 
 std::optional<std::string> missing_column(std::vector<std::string> const& headers) {

@@ -1,6 +1,7 @@
 // Identifies the catalog view of a table from its column headers.
 #pragma once
 
+#include <array>
 #include <bitset>
 #include <cstdint>
 #include <initializer_list>
@@ -22,7 +23,8 @@ enum class CatalogueView : std::uint8_t {
     remote_service_bindings,
     availability_group_listeners,
     tcp_endpoints,
-    server_properties,  ///< not a view: values of SERVERPROPERTY
+    event_notifications,  ///< recognized only so that it is not taken for routes
+    server_properties,    ///< not a view: values of SERVERPROPERTY
 };
 
 /// The qualified name, such as `sys.routes`.
@@ -95,6 +97,9 @@ constexpr std::size_t place(Column column) { return static_cast<std::size_t>(col
 /// The name in the catalog view, such as `remote_service_name`.
 std::string_view name(Column column);
 
+/// Whether the column is read in a row of the view.
+bool reads(CatalogueView view, Column column);
+
 /// The column for a header, ignoring case, spaces, underscores and brackets. Also accepts SMO property names,
 /// such as `RemoteService`.
 std::optional<Column> column_named(std::string_view header);
@@ -106,7 +111,8 @@ public:
 
     [[nodiscard]] bool has(Column column) const { return present_.test(place(column)); }
     [[nodiscard]] bool has_any(std::initializer_list<Column> columns) const;
-    [[nodiscard]] bool is_repeated(Column column) const { return repeated_.test(place(column)); }
+    /// The number of headers that mean this column.
+    [[nodiscard]] std::size_t occurrences(Column column) const { return occurrences_[place(column)]; }
     [[nodiscard]] std::size_t count() const { return present_.count(); }
     /// The number of columns, including unknown ones.
     [[nodiscard]] std::size_t size() const { return columns_.size(); }
@@ -116,10 +122,12 @@ public:
 private:
     std::vector<std::optional<Column>> columns_;
     std::bitset<column_count> present_;
-    std::bitset<column_count> repeated_;
+    std::array<std::size_t, column_count> occurrences_{};
 };
 
-/// The view that has these columns.
+/// The views that have these columns. A join can fit several.
+std::vector<CatalogueView> views_of(KnownColumns const& columns);
+/// The first of them.
 std::optional<CatalogueView> view_of(KnownColumns const& columns);
 
 /// For a table that is not recognized but resembles a view: `as sys.routes, it lacks the column name`.

@@ -78,9 +78,11 @@ private:
             else
                 text += child.value();
         }
-        bool const is_value = rows_.is_empty() && depth > 1 && !element.attribute("xsi:nil").as_bool();
+        bool const is_value = rows_.is_empty() && depth > 1;
         rows_.close();
-        if (is_value) rows_.add(element.name(), text, Quoted::yes);
+        if (is_value)
+            rows_.add(element.name(), text,
+                      element.attribute("xsi:nil").as_bool() ? Quoted::no : Quoted::yes);
         if (auto const limit = rows_.exceeded_limit()) fail(*limit);
     }
 
