@@ -22,7 +22,8 @@ gets() {
     contains 'AutoCreatedLocal, which routes.csv does not list' 'collection query'
     ssbroute import shop.sql routes.csv >saved.json
     gets cannot-tell Ledger saved.json
-    refused AutoCreatedLocal ssbroute trace-route --from Shop --to Ledger saved.json
+    run -2 ssbroute trace-route --from Shop --from-service Till --to Ledger saved.json
+    contains 'cannot tell' AutoCreatedLocal
     run ssbroute import --emit tsql saved.json
     contains "'Shop' may have AutoCreatedLocal"
     echo Shop,AutoCreatedLocal,,,LOCAL >>routes.csv
@@ -98,7 +99,16 @@ gets() {
     contains 'this export is skipped'
     echo '{"server_properties": [{"server_name": "PARTS01", "utc_time": "2026-01-03T00:00:00"}]}' >clock.json
     ssbroute import 01.json clock.json >saved.json
-    refused 'give the original exports' ssbroute import saved.json 02.json
+    run -2 ssbroute import saved.json 02.json
+    contains 'give the original exports'
+}
+
+@test "a message whose time cannot be read is still waiting" {
+    shop
+    printf '%s\n' database_name,to_service_name,enqueue_time Shop,Ledger,40:12.0 >queue.csv
+    gets cannot-tell Ledger shop.sql queue.csv
+    printf '%s\n' database_name,to_service_name Shop,Ledger >queue.csv
+    gets arrives Ledger shop.sql queue.csv
 }
 
 @test "a time from Windows PowerShell is used only if its zone does not matter" {
@@ -107,8 +117,8 @@ gets() {
     refused 'routes.json: line 1' ssbroute import routes.json
     [[ $stderr == *'time zone'* ]]
     echo '[{"database_name": "Shop", "to_service_name": "Ledger", "enqueue_time": "/Date(1767225600000)/"}]' >queue.json
-    run ssbroute where --json --now 2026-01-01T05:00:00Z shop.sql queue.json
-    contains 'time zone' '"unknown-age"'
+    run --separate-stderr ssbroute where --json --now 2026-01-01T05:00:00Z shop.sql queue.json
+    [[ $stderr == *'time zone'* && $output == *'"verdict":"cannot-tell"'* ]]
     run ssbroute where --json --now 2026-01-02T00:00:00Z shop.sql queue.json
     contains '"backlog"'
 }

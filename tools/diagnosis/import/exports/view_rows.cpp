@@ -227,7 +227,10 @@ Read<ExportedMessage> message_row(RowValues const& row, Place const& place) {
     if (dialog.newest_enqueue_time && may_be_shifted(*row.text(Column::newest_enqueue_time)))
         dialog.newest_enqueue_time = dialog.newest_enqueue_time->after_seconds(widest_zone_seconds);
     bool const is_shifted = dialog.enqueue_time && may_be_shifted(*row.text(Column::enqueue_time));
-    return read.result(ExportedMessage{std::move(message), row.text(Column::transmission_status), place,
+    // A time that cannot be used still shows that the message waits, which a bare list of dialogs does not.
+    auto status = row.text(Column::transmission_status);
+    if (!status && row.text(Column::enqueue_time) && (is_shifted || !dialog.enqueue_time)) status.emplace();
+    return read.result(ExportedMessage{std::move(message), std::move(status), place,
                                        optional_of<ServiceName>(row.text(Column::from_service_name)),
                                        std::move(dialog), readings, is_shifted});
 }
