@@ -215,7 +215,7 @@ site() {
     local export=$BATS_TEST_DIRNAME/../../../../docs/guide/exports/sales01.json
     run -0 ssbroute where --json --from sales01/Sales --to OrderParts --alias front=SALES01 "$export"
     contains '"instance":"(local)"' TCP://parts01:4022
-    run -1 ssbroute trace-route --from SALES01/Sales --to OrderParts "$export"
+    run -1 ssbroute trace-route --from SALES01/Sales --to Billing "$export"
     contains "message: waiting"
     refused "--from PARTS01/Sales: the input has no such database" ssbroute where --from PARTS01/Sales --to OrderParts "$export"
 }

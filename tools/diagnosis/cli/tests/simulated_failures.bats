@@ -58,7 +58,7 @@ SQL
 @test "a statement that may have run makes the path unknown, and one that has run blocks it" {
     servers
     printf '%s\n' ':connect depot' 'USE Yard' 'IF EXISTS (SELECT * FROM dbo.Flags)' 'DROP ROUTE Back' >maybe.sql
-    refused 'The result depends on' ssbroute trace-route servers.sql depot.csv maybe.sql
+    refused 'cannot tell: The result depends on' ssbroute trace-route servers.sql depot.csv maybe.sql
     run -2 ssbroute simulate servers.sql depot.csv maybe.sql
     grep -v Flags maybe.sql >drop.sql
     run -1 ssbroute trace-route servers.sql depot.csv drop.sql

@@ -485,7 +485,9 @@ guide=$BATS_TEST_DIRNAME/../../../../docs/guide
 }
 
 @test "trace-route reads a single export" {
-    run -1 ssbroute trace-route "$guide/exports/sales01.json"
+    run -2 ssbroute trace-route "$guide/exports/sales01.json"
+    contains "cannot tell: The server at TCP://parts01:4022 was not given"
+    run -1 ssbroute trace-route --from Sales --to Billing "$guide/exports/sales01.json"
     contains "message: waiting"
 }
 
