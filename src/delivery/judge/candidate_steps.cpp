@@ -7,6 +7,7 @@
 #include "delivery/judge/connections.hpp"
 #include "delivery/rules/delay.hpp"
 #include "delivery/rules/order.hpp"
+#include "delivery/timeline/loop.hpp"
 
 namespace ssbroute::delivery::judge {
 namespace {
@@ -226,17 +227,20 @@ private:
                                   ? add(Kind::go_round, Effect::discard)
                                   : add(Kind::discard, Effect::discard, "forward count");
             if (candidate.step.kind == Kind::discard) candidate.synonyms = {Kind::drop};
-            if (at_most == PassingOn::goes_round && !may_be_looping(leaving.most++))
-                candidate.broken_rule = {RuleOverTime::loop_2, "the routes do not lead round a loop"};
+            if (at_most == PassingOn::goes_round) {
+                if (!may_be_looping(leaving.most))
+                    candidate.broken_rule = {RuleOverTime::loop_2, "the routes do not form a loop"};
+                ++leaving.most;
+            }
             candidate.step.rules_over_time.insert(RuleOverTime::loop_2);
         }
         if (at_fewest != PassingOn::discarded_for_its_count) return std::nullopt;
         return BrokenRule{RuleOverTime::loop_2, "the forward count has reached the limit"};
     }
 
-    // Part of LOOP-2. A copy that has been forwarded once for each instance has come to one of them twice.
+    // Part of LOOP-2. Only a copy in a loop may be followed no further.
     [[nodiscard]] bool may_be_looping(ForwardingCount count) const {
-        if (time_.timeline().instances().size() <= count) return true;
+        if (proves_loop(time_.timeline(), count)) return true;
         auto input = state_.decision_input(message_, copies_, header_);
         input.origin.reset();
         input.at = instance_;

@@ -82,7 +82,7 @@ public:
     [[nodiscard]] std::optional<BrokerIdentifier> kept(std::optional<BrokerIdentifier> const& identifier,
                                                        DecisionResult const& decision) const;
 
-    /// Whether the routes can lead a copy that is in transit at `input.at` round a loop.
+    /// Whether the routes can lead a copy that is in transit at `input.at` into a loop.
     bool can_loop(DecisionInput const& input, NetworkView view);
 
     /// Whether every result sends, delivers or drops the copy, or requests a route for it.

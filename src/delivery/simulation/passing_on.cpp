@@ -6,17 +6,10 @@
 #include <utility>
 #include <vector>
 
+#include "delivery/timeline/loop.hpp"
+
 namespace ssbroute::delivery {
 namespace {
-
-// A copy that has been forwarded once for each forwarder, and is at a forwarder again, has passed one twice.
-bool proves_loop(Timeline const& timeline, ForwardingCount forwarded) {
-    auto const& all = timeline.instances();
-    auto const forwarders = std::count_if(all.begin(), all.end(), [](InstanceSetup const& one) {
-        return one.instance.message_forwarding() == MessageForwarding::enabled;
-    });
-    return forwarded >= static_cast<ForwardingCount>(forwarders);
-}
 
 // FORWARD-2. If message forwarding is enabled, an incoming message whose chosen address is not LOCAL is
 // forwarded to that address.
