@@ -49,7 +49,7 @@ further_options = property_options + {'dependencies': property_options['dependen
 simulating = static_library('simulating', 'support/simulating.cpp', kwargs: further_options)
 further_properties = static_library(
     'law-and-timeline-properties',
-    files('laws_test.cpp', 'mirroring_test.cpp', 'outcome_verdicts_test.cpp', 'over_time_test.cpp', 'readings_over_time_test.cpp', 'recovery_test.cpp'),
+    files('laws_test.cpp', 'mirroring_test.cpp', 'outcome_verdicts_test.cpp', 'over_time_test.cpp', 'readings_over_time_test.cpp', 'recovery_test.cpp', 'repeated_steps_test.cpp'),
     link_with: simulating,
     kwargs: further_options,
 )

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 #include <iterator>
 #include <map>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -524,7 +525,7 @@ private:
                    time.latest(step.at);
         };
         if (!has_ended()) assume_target(key, instance);
-        return has_ended();
+        return has_ended() && rejected_replies_.insert(key).second;
     }
 
     std::optional<Violation> finish_copies(MessageRecord& message) {
@@ -557,6 +558,7 @@ private:
 
     HistoryState state_;
     StepTimes times_;
+    std::set<MessageKey> rejected_replies_;
     // By conversation, the first reply that several targets at one instance can have sent.
     std::map<std::size_t, MessageKey> guesses_;
     // Created only if a message is undelivered.

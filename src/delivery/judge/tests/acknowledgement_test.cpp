@@ -89,5 +89,85 @@ TEST_F(ValidatorTest, BlamesThePinForAnArrivalThatIgnoresIt) {
     EXPECT_EQ(verdict(joined({pinned, direct(10, "n", Kind::hold)})), "5 ACK-1");
 }
 
+TEST_F(ValidatorTest, AcceptsAnAcknowledgeStepWithoutACopyOnlyPromptly) {
+    set_up({route_to("store")}, {send(0, "m"), end(60)});
+    parts.parameters = {};
+    auto const repeated_at = [&](Seconds when) {
+        return verdict(joined({direct(0), pinning(0), {answer(when, "shop", Kind::acknowledge)}}));
+    };
+    EXPECT_EQ(repeated_at(1), "permitted");
+    EXPECT_EQ(repeated_at(2), "4 ACK-1");
+}
+
+TEST_F(ValidatorTest, LetsOnlyTheInstanceThatDelayedAnAcknowledgementDropIt) {
+    set_up({route_to("store")}, {event(0, RouteDropped{{at_store, "Parts"}, "Back"}), send(0, "m")});
+    parts.parameters = {};
+    auto const dropped_by = [&](std::string const& name) {
+        return verdict(joined({direct(0), {answer(0, "store", Kind::delay), answer(0, name, Kind::drop)}}));
+    };
+    EXPECT_EQ(dropped_by("store"), "permitted");
+    EXPECT_EQ(dropped_by("shop"), "3 ACK-1");
+}
+
+TEST_F(ValidatorTest, AcknowledgesAReleaseAgainOnlyWithin90Seconds) {
+    set_up({route_to("store")}, {cut(0), send(0, "m"), repair(5), send(10, "n")});
+    parts.parameters = {};
+    auto const again_at = [&](Seconds when) {
+        return verdict(joined({{step(0, "shop", "m", Kind::unreachable, "store")},
+                               direct(10, "n", Kind::hold),
+                               pinning(10, "n"),
+                               direct(20),
+                               pinning(20),
+                               {delivery(20, "n"), answer(when, "store", Kind::send, "shop", "n")}}));
+    };
+    EXPECT_EQ(again_at(110), "permitted");
+    EXPECT_EQ(again_at(112), "10 ACK-1");
+}
+
+class CarriedAcknowledgementTest : public ValidatorTest {
+public:
+    CarriedAcknowledgementTest() { parts.parameters = {}; }
+    static History reply(Seconds when) {
+        return {step(when, "store", "r", Kind::send, "shop"), step(when, "shop", "r", Kind::deliver, "Shop"),
+                answer(when, "shop", Kind::send, "store", "r"),
+                answer(when, "store", Kind::acknowledge, {}, "r")};
+    }
+};
+
+TEST_F(CarriedAcknowledgementTest, NeedsAMessageThatLeftAfterTheArrival) {
+    set_up({route_to("store")}, {send(0, "m"), send_reply(0, "r")});
+    auto const answered = joined({direct(0), pinning(0), reply(0)});
+    EXPECT_EQ(verdict(joined({answered, {answer(0, "store", Kind::send, "shop")}})), "permitted");
+    EXPECT_EQ(verdict(joined({answered, {answer(0, "shop", Kind::send, "store", "r")}})), "8 ACK-1");
+}
+
+TEST_F(CarriedAcknowledgementTest, LeavesTheSeparateOneItsDeadline) {
+    set_up({route_to("store")}, {send(0, "m"), send_reply(10, "r")});
+    auto const separate_at = [&](Seconds when) {
+        return verdict(
+            joined({direct(0), reply(10), pinning(10), {answer(when, "store", Kind::send, "shop")}}));
+    };
+    EXPECT_EQ(separate_at(90), "permitted");
+    EXPECT_EQ(separate_at(95), "8 ACK-1");
+}
+
+TEST_F(CarriedAcknowledgementTest, NeitherUsesUpNorRequiresADelayedCopy) {
+    set_up({route_to("store")},
+           {send(0, "m"), event(2, RouteDropped{{at_store, "msdb"}, "Local"}),
+            event(8, RouteCreated{{at_store, "msdb"}, route("Local")}), send_reply(30, "r"), end(400)});
+    auto const carried =
+        joined({direct(0),
+                {step(4, "shop", "m", Kind::send, "store"), step(4, "store", "m", Kind::delay)},
+                pinning(5),
+                reply(30),
+                pinning(30)});
+    auto const arrival = [](Seconds when) {
+        return joined({{step(when, "store", "m", Kind::duplicate, "Parts")}, pinning(when)});
+    };
+    EXPECT_EQ(verdict(carried), "permitted");
+    EXPECT_EQ(verdict(joined({carried, arrival(64)})), "permitted");
+    EXPECT_EQ(verdict(joined({carried, arrival(64), arrival(70)})), "15 FORWARD-2");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -10,8 +10,9 @@ namespace {
 TEST_F(ValidatorTest, DoesNotListTheMessagesOfAHugeEvent) {
     SendMessage many{"m"};
     many.count = 1'000'000'000;
-    set_up({route_to("store")}, {event(0, many)});
+    set_up({route_to("store")}, {event(0, many), end(300)});
     EXPECT_EQ(verdict(direct(0, "m-999999999", Kind::hold)), "missing SEND-1");
+    parts.parameters.resend_after = {60};
     EXPECT_EQ(deliveries({delivery(0, "m-1")}), "missing ACK-1");
 }
 
@@ -100,6 +101,19 @@ TEST_F(ValidatorTest, DeliveriesExcuseALossInFlightOnlyWithoutResends) {
     EXPECT_EQ(deliveries({}), "permitted");
     parts.parameters.resend_after = {60};
     EXPECT_EQ(deliveries({}), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, DeliveriesExcuseAMessageThatCanHaveOvertakenItsPredecessor) {
+    auto const second_sent_at = [&](Seconds when) {
+        set_up({route_to("store")}, {send(0, "m"), send(when, "n"), end(300)});
+        return deliveries({delivery(0)});
+    };
+    EXPECT_EQ(second_sent_at(1), "permitted");
+    EXPECT_EQ(second_sent_at(2), "missing ACK-1");
+
+    // Only a message in transit may be discarded for arriving early.
+    set_up_local({route("Local")}, {send(0, "m"), send(0, "n")});
+    EXPECT_EQ(deliveries({step(0, "shop", "m", Kind::deliver, "Parts")}), "missing ACK-1");
 }
 
 }  // namespace

@@ -237,5 +237,67 @@ TEST_F(ValidatorTest, RejectsAReplyThatLeavesAfterItsSideWasRemoved) {
     EXPECT_EQ(deliveries(history), "6 SEND-1");
 }
 
+TEST_F(ValidatorTest, RequiresTheExpiryByTheDeadlineOfARetry) {
+    parts.conversations[0].lifetime = 20;
+    parts.parameters.resend_after = {5, 60};
+    auto const blocked = step(0, "shop", "m", Kind::unreachable, "store");
+    set_up({route_to("store")}, {cut(0), send(0, "m"), end(110)});
+    EXPECT_EQ(verdict({blocked, step(110, "shop", "m", Kind::expire)}), "permitted");
+    EXPECT_EQ(verdict({blocked, step(111, "shop", "m", Kind::expire)}), "1 LOOP-2");
+    EXPECT_EQ(verdict({blocked}), "missing LOOP-2");
+
+    set_up({route_to("store")}, {cut(0), send(0, "m"), end(109)});
+    EXPECT_EQ(verdict({blocked}), "permitted");
+    EXPECT_EQ(verdict({blocked, step(500, "shop", "m", Kind::expire)}), "permitted");
+}
+
+TEST_F(ValidatorTest, LetsTheSenderOnlyGiveUpAMessageAfterTheLifetime) {
+    parts.conversations[0].lifetime = 20;
+    set_up({route_to("store")}, {cut(0), send(0, "m"), end(60)});
+    auto const blocked = [](Seconds when) { return step(when, "shop", "m", Kind::unreachable, "store"); };
+    auto const expired = [](Seconds when) { return step(when, "shop", "m", Kind::expire); };
+    EXPECT_EQ(verdict({blocked(0), blocked(21), expired(21)}), "permitted");
+    EXPECT_EQ(verdict({blocked(0), blocked(22)}), "1 LOOP-2");
+    EXPECT_EQ(verdict({blocked(0), expired(20), blocked(20)}), "2 LOOP-2");
+    EXPECT_EQ(verdict({blocked(0), expired(20), expired(50)}), "2 LOOP-2");
+
+    timing.network_timeout = 15;
+    EXPECT_EQ(verdict({blocked(0), expired(20), blocked(35)}), "permitted");
+    EXPECT_EQ(verdict({blocked(0), expired(20), blocked(40)}), "2 LOOP-2");
+}
+
+TEST_F(ValidatorTest, GivesUpNoMessageThatWasAcknowledgedBeforeTheEnd) {
+    parts.conversations[0].lifetime = 20;
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    set_up({route_to("store")}, {send(0, "m"), end(60)});
+    for (auto const kind : {Kind::expire, Kind::error, Kind::discard, Kind::drop}) {
+        History const given_up = {step(25, "shop", "m", kind)};
+        EXPECT_EQ(verdict(joined({direct(0), pinning(10), given_up})), "4 LOOP-2") << entry(kind).word;
+        EXPECT_EQ(verdict(joined({direct(0), pinning(22), given_up})), "permitted") << entry(kind).word;
+    }
+}
+
+TEST_F(ValidatorTest, LetsOnlyATargetRejectAReplyAndOnlyOnce) {
+    parts.conversations[0].lifetime = 20;
+    set_up({route_to("store")}, {send(0, "m"), restore(10), send_reply(30, "r")});
+    auto const rejected = [](std::string const& name) { return History{step(30, name, "r", Kind::error)}; };
+    EXPECT_EQ(verdict(joined({direct(0), rejected("store")})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), rejected("store"), rejected("store")})), "3 ACK-1");
+    for (auto const* name : {"shop", "hub", "spare"})
+        EXPECT_EQ(verdict(joined({direct(0), rejected(name)})), "2 ACK-1") << name;
+}
+
+TEST_F(ValidatorTest, ReturnsAnErrorForTheSendersOwnDropOnlyAfterLoop1) {
+    profile.prefer(ReadingOverTime::unroutable_forward, 1);
+    profile.decision.prefer(Reading::absent_service_outgoing,
+                            static_cast<AnswerNumber>(AbsentServiceOutgoing::drop));
+    History history = {step(0, "shop", "m", Kind::drop), step(0, "shop", "m", Kind::error)};
+    history.back().part = Part::error;
+    set_up({route_to("shop")}, {send(0, "m")});
+    EXPECT_EQ(verdict(history), "permitted");
+    set_up({route("Local")}, {send(0, "m")});
+    EXPECT_EQ(verdict(history), "1 FORWARD-2");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -29,6 +29,9 @@ constexpr InstanceNumber at_spare = 3;
 inline std::string address_of(std::string const& name) { return "TCP://" + name + ".example:4022"; }
 inline Event event(Seconds when, EventKind kind) { return {start.after_seconds(when), std::move(kind)}; }
 inline Event send(Seconds when, std::string message) { return event(when, SendMessage{std::move(message)}); }
+inline Event send_reply(Seconds when, std::string message) {
+    return event(when, SendMessage{std::move(message), 0, SentBy::target});
+}
 inline Event down(Seconds when, InstanceNumber instance) {
     return event(when, InstanceReach{instance, Reach::down});
 }
@@ -71,6 +74,10 @@ inline Observation route_request(Seconds when, std::string instance = "shop", st
 inline History direct(Seconds when, std::string const& message = "m", Kind arrival = Kind::deliver) {
     return {step(when, "shop", message, Kind::send, "store"), step(when, "store", message, arrival, "Parts")};
 }
+inline History pinning(Seconds when, std::string const& message = "m") {
+    return {answer(when, "store", Kind::send, "shop", message),
+            answer(when, "shop", Kind::pin, guid_1, message)};
+}
 inline History joined(std::initializer_list<History> parts) {
     History result;
     for (auto const& part : parts) result.insert(result.end(), part.begin(), part.end());
@@ -104,6 +111,15 @@ public:
             instance("spare", {parts_database()})};
         parts.instances[1].mirrored_databases = {{"Parts", MirrorRole::principal}};
         parts.instances[3].mirrored_databases = {{"Parts", MirrorRole::mirror}};
+        parts.events = std::move(events);
+    }
+
+    // Both sides are at the shop.
+    void set_up_local(std::vector<Route> routes, std::vector<Event> events) {
+        parts.instances = {instance(
+            "shop",
+            {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by(std::move(routes)),
+             target(guid_1).routing_by({route("Local")})})};
         parts.events = std::move(events);
     }
 

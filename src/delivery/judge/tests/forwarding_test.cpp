@@ -111,5 +111,39 @@ TEST_F(ValidatorTest, MergesACopyWithOneThatArrivedAsTheForwarderStarted) {
         "permitted");
 }
 
+TEST_F(ValidatorTest, LimitsAForwardersDiscardsAcrossMessages) {
+    add_second_conversation();
+    auto const at_hub_as = [](Seconds when, std::string const& message, Kind kind, std::string object) {
+        return History{step(when, "shop", message, Kind::send, "hub"),
+                       step(when, "hub", message, kind, std::move(object))};
+    };
+    auto const discards = [&](Seconds last) {
+        return joined(
+            {at_hub_as(0, "m", Kind::discard, "memory"), at_hub_as(last, "n", Kind::discard, "memory")});
+    };
+    set_up({route_to("hub")}, {send(0, "m"), send(90, "n")});
+    EXPECT_EQ(verdict(discards(90)), "permitted");
+    set_up({route_to("hub")}, {send(0, "m"), send(91, "n")});
+    EXPECT_EQ(verdict(discards(91)), "missing FORWARD-2");
+    EXPECT_EQ(judged(discards(91)).instead.at(0), step(91, "hub", "n", Kind::forward, "store"));
+
+    set_up({route_to("hub")}, {send(0, "m"), event(40, SendMessage{"other", 1}), send(91, "n")});
+    EXPECT_EQ(verdict(joined(
+                  {discards(91), at_hub_as(40, "other", Kind::forward, "store"), {delivery(40, "other")}})),
+              "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsGoRoundOnlyInALoop) {
+    profile.prefer(ReadingOverTime::forward_limit, 1);
+    set_up({route_to("hub")}, {send(0, "m")});
+    parts.parameters.forward_limit = 0;
+    History const stopped = {step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::go_round)};
+    EXPECT_EQ(verdict(stopped), "1 LOOP-2");
+    EXPECT_EQ(verdict({stopped.front(), step(0, "hub", "m", Kind::forward, "store"), delivery(0)}),
+              "permitted");
+    parts.instances[at_store] = forwarder("store", {route_to("hub")});
+    EXPECT_EQ(verdict(stopped), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

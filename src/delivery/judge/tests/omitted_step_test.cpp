@@ -1,6 +1,9 @@
 // Steps that a history may omit, and that the judge infers.
+#include <algorithm>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "delivery/judge/tests/fixture.hpp"
@@ -175,6 +178,36 @@ TEST_F(ValidatorTest, InfersAnOmittedHoldAtAListenersFailover) {
                  step(20, "spare", "m", Kind::deliver, "Parts"), answer(30, "spare", Kind::send, "shop", "n"),
                  answer(30, "shop", Kind::pin, guid_1, "n"), step(40, "spare", "n", Kind::deliver, "Parts")}),
         "permitted");
+}
+
+// The route exists from 100 to 120 seconds, and the second message can have been held in that time.
+class OldHoldTest : public ValidatorTest {
+public:
+    std::string pinned_at(Seconds when, std::vector<Event> const& more) {
+        std::vector events = {send(0, "m"), send(0, "n"),
+                              event(100, RouteCreated{{at_shop, "Shop"}, route("Local")}),
+                              event(120, RouteDropped{{at_shop, "Shop"}, "Local"}), end(when + 10)};
+        events.insert(events.end(), more.begin(), more.end());
+        std::stable_sort(events.begin(), events.end(),
+                         [](Event const& one, Event const& other) { return one.at < other.at; });
+        set_up_local({}, std::move(events));
+        return verdict({step(0, "shop", "m", Kind::delay), step(0, "shop", "n", Kind::delay),
+                        answer(when, "shop", Kind::pin, guid_1, "n")});
+    }
+};
+
+TEST_F(OldHoldTest, IsInferredForALaterAcknowledgeEvent) {
+    EXPECT_EQ(pinned_at(400, {event(400, Acknowledge{"n"})}), "permitted");
+    EXPECT_EQ(pinned_at(430, {event(400, Acknowledge{"n"})}), "permitted");
+    EXPECT_EQ(pinned_at(110, {event(80, Acknowledge{"n"})}), "2 ACK-1");
+}
+
+TEST_F(OldHoldTest, IsInferredOnlyIfAnOutageExcusesItsAcknowledgement) {
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    EXPECT_EQ(pinned_at(200, {}), "permitted");
+    EXPECT_EQ(pinned_at(400, {}), "2 ACK-1");
+    EXPECT_EQ(pinned_at(400, {down(130, at_shop), up(390, at_shop)}), "permitted");
+    EXPECT_EQ(pinned_at(400, {down(300, at_shop), up(390, at_shop)}), "2 ACK-1");
 }
 
 }  // namespace

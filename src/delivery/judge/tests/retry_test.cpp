@@ -139,5 +139,35 @@ TEST_F(ValidatorTest, DoesNotDelayACopyInTransitWithTheSendersConversation) {
     EXPECT_THAT(verdict(joined({delayed, {step(20, "hub", "m", Kind::delay)}})), StartsWith("3 "));
 }
 
+TEST_F(ValidatorTest, UsesTheCurrentIntervalUnlessAnAttemptCanHaveFailed) {
+    parts.parameters.resend_after = {10, 400};
+    auto const resent_at = [](Seconds when) { return direct(when, "m", Kind::duplicate); };
+    set_up({route_to("store")}, {send(0, "m"), end(450)});
+    EXPECT_EQ(verdict(joined({direct(0), resent_at(100)})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), resent_at(101)})), "2 ACK-1");
+
+    set_up({route_to("store")}, {send(0, "m"), cut(5), repair(15), end(450)});
+    EXPECT_EQ(verdict(joined({direct(0), resent_at(410)})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), resent_at(420)})), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, DoesNotAdvanceTheIntervalForAQuery) {
+    set_up({mirrored_route()}, {send(0, "m"), end(250)});
+    History const queries = {step(0, "shop", "m", Kind::denies, "spare"),
+                             step(0, "shop", "m", Kind::claims, "store")};
+    parts.parameters.resend_after = {200, 5};
+    EXPECT_EQ(verdict(joined({queries, direct(0)})), "permitted");
+    parts.parameters.resend_after = {5, 200};
+    EXPECT_EQ(verdict(joined({queries, direct(0)})), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, AcceptsALateRetryIfTheTimelineEndsBeforeItsDeadline) {
+    auto const history = joined({{step(0, "shop", "m", Kind::unreachable, "store")}, direct(400)});
+    set_up({route_to("store")}, {cut(0), send(0, "m"), repair(30), end(149)});
+    EXPECT_EQ(verdict(history), "permitted");
+    set_up({route_to("store")}, {cut(0), send(0, "m"), repair(30), end(150)});
+    EXPECT_EQ(verdict(history), "1 ACK-1");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -233,5 +233,17 @@ TEST_F(ValidatorTest, ResumesAConversationOnlyIfARequestEndsAfterItsDelay) {
     EXPECT_EQ(resumed(5, {request_ended(0), send(5, "m"), created}), "1 DELAY-1");
 }
 
+TEST_F(ValidatorTest, RejectsAnImmediateRequestByAMessageThatWasDelayedBeforeTheFirst) {
+    set_up({}, {send(0, "m"), event(5, RouteCreated{{at_shop, "Shop"}, dynamic_route()}),
+                event(15, SendMessage{"other", 1}), request_ended(25), end(70)});
+    add_second_conversation();
+    auto const requested_at = [&](Seconds when) {
+        return verdict(
+            {step(0, "shop", "m", Kind::delay), route_request(15, "shop", "other"), route_request(when)});
+    };
+    EXPECT_EQ(requested_at(25), "2 DYNAMIC-1");
+    EXPECT_EQ(requested_at(26), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

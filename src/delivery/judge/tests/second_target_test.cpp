@@ -177,5 +177,34 @@ TEST_F(TwoRepliesTest, LetsARefusedTargetOrTheNextOneSendAReplyWithoutASender) {
     EXPECT_EQ(verdict(refused), "permitted");
 }
 
+TEST_F(ValidatorTest, DoesNotDecideIfARejectionDependsOnWhichTargetReplied) {
+    auto const through = [&](std::string const& next_hop, std::optional<Endpoint> from) {
+        set_up({route_to("store")}, {send(0, "m"), event(10, Acknowledge{"m", Endpoint{at_store, "Parts"}}),
+                                     event(20, Acknowledge{"m", Endpoint{at_store, "Annex"}}),
+                                     event(30, SendMessage{"r", 0, SentBy::target, std::move(from)})});
+        parts.parameters.resend_after = {60};
+        parts.instances.pop_back();
+        parts.instances[at_hub] = forwarder("hub", {return_route()});
+        parts.instances[at_store] =
+            instance("store", {target(guid_1).routing_by({return_route()}),
+                               database("Annex")
+                                   .identified_by(guid_2)
+                                   .offering({"OrderParts"})
+                                   .routing_by({route("Back").at(address_of("hub"))})});
+        return judged(joined(
+            {{step(0, "shop", "m", Kind::send, "store"), step(0, "store", "m", Kind::deliver, "Annex")},
+             direct(5),
+             pinning(10),
+             {answer(20, "store", Kind::send, "hub"), answer(20, "hub", Kind::forward, "shop"),
+              answer(20, "shop", Kind::refuse, guid_2), step(30, "store", "r", Kind::send, next_hop),
+              step(30, "shop", "r", Kind::deliver, "Shop")}}));
+    };
+    EXPECT_EQ(through("shop", std::nullopt).verdict, Check::Verdict::permitted);
+    EXPECT_TRUE(through("hub", std::nullopt).is_undecided);
+    auto const named = through("hub", Endpoint{at_store, "Parts"});
+    EXPECT_EQ(named.verdict, Check::Verdict::not_permitted);
+    EXPECT_FALSE(named.is_undecided);
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test
