@@ -88,10 +88,13 @@ public:
             if (!is_current) replay(judge);
             spend(1);
             is_current = judge->accept_step(*steps_[*head].step);
-            if (is_current)
+            if (is_current) {
                 take(*head);
-            else
-                asleep_[*head] = path_.size();
+                continue;
+            }
+            asleep_[*head] = path_.size();
+            // The step does not just wait for its cause, so this order has moved the problem to it.
+            if (*head < window_.rejected && !judge->finish().lacks_copy) suspect(*head);
         }
         return true;
     }

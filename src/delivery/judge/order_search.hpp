@@ -18,7 +18,7 @@ struct JudgedLogs {
 };
 
 /// The number of steps that the search may judge for logs of this length.
-constexpr std::size_t search_budget(std::size_t steps) { return 200'000 + 10 * steps; }
+constexpr std::size_t search_budget(std::size_t steps) { return 1'000'000 + 10 * steps; }
 
 /// Judges the steps in their `causal_order`. If one is rejected, searches the other orders of the steps
 /// within twice the tolerance before it. The steps of one instance keep their order.
