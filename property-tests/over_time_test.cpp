@@ -124,7 +124,7 @@ Timeline network(ShrinkingDice& dice, NetworkFocus focus) { return built(any_net
 
 // A message that is tried again and again, each time on one of two routes, has more histories than are
 // listed.
-constexpr Bounds few{5'000, 300};
+Bounds const few{5'000, 300};
 
 NetworkFocus any_focus(Dice& dice) { return static_cast<NetworkFocus>(dice.below(5)); }
 

@@ -13,7 +13,7 @@ using namespace ssbroute;
 
 namespace {
 
-constexpr delivery::Bounds few{5'000, 300};
+delivery::Bounds const few{5'000, 300};
 
 }  // namespace
 
