@@ -150,6 +150,8 @@ Microsoft's examples and our variations are the groups 'examples/1-*' to 'exampl
     CommandHelp{"rules", for_reviewers,
                 "Show a rule with its source, code and cases\n"
                 "MATCH-3\n"
+                "Search for a word\n"
+                "expired\n"
                 "Show an error in Microsoft's documentation\n"
                 "C-1"},
     CommandHelp{"simulate", for_reviewers,
