@@ -205,9 +205,9 @@ Error unknown_id(std::string const& typed, std::vector<CatalogueEntry> const& en
     ids.reserve(entries.size());
     for (auto const& entry : entries) ids.push_back(entry.id);
     auto const advice = suggestion(typed, ids);
-    return {typed,
-            "unknown id" +
-                (advice.empty() ? "; `ssbroute rules` lists the rules, readings and conflicts" : advice)};
+    return {typed, "unknown id" + (advice.empty() ? "; no rule, reading or conflict mentions it either. "
+                                                    "`ssbroute rules` lists them all"
+                                                  : advice)};
 }
 
 }  // namespace

@@ -142,6 +142,8 @@ ids_of() { sed -n 's/^<a id="\(.*\)"><\/a>$/\1/p' "$specification/$1"; }
     run -0 ssbroute rules mirror
     contains $'\nCHOOSE-1 '
     refused "irror: unknown id" ssbroute rules irror
+    run -0 ssbroute rules deduplication
+    contains $'\nCHOOSE-0 '
     run -0 ssbroute rules 'network address'
     contains $'\nCHOOSE-0 '
 }
