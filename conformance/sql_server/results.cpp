@@ -144,6 +144,17 @@ Expected<void> check_one_run(Transcript const& transcript) {
     return {};
 }
 
+// The judge compares these names with those of the case. Other text may be in any code page.
+bool has_damaged_name(CaseRecord const& record) {
+    return std::any_of(record.databases.begin(), record.databases.end(), [](DatabaseRecord const& database) {
+        auto const& endpoints = database.conversation_endpoints;
+        return formats::has_lost_characters(database.name) ||
+               std::any_of(endpoints.begin(), endpoints.end(), [](EndpointRow const& row) {
+                   return formats::has_lost_characters(row.far_service);
+               });
+    });
+}
+
 Expected<Results> results_of(Transcript const& transcript) {
     if (auto const checked = check_one_run(transcript); !checked) return tl::unexpected(checked.error());
     auto const& records = transcript.records;
@@ -154,7 +165,10 @@ Expected<Results> results_of(Transcript const& transcript) {
     results.server_error = transcript.server_error;
     for (std::size_t i = 1; i < records.size() - (results.is_finished ? 1 : 0); ++i) {
         auto const case_id = reader.text(records[i], "id");
-        if (!results.cases.emplace(case_id, reader.case_record(records[i])).second)
+        auto record = reader.case_record(records[i]);
+        if (has_damaged_name(record))
+            return unusable(fmt::format("case {}: {}", printable(case_id), formats::not_utf_8));
+        if (!results.cases.emplace(case_id, std::move(record)).second)
             return unusable(fmt::format("case {} is recorded twice", printable(case_id)));
     }
     if (!reader.bad_column().empty())

@@ -133,3 +133,11 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
     run -0 conform --results windows.txt
     [ "$output" = "$(conform --results "$results")" ]
 }
+
+@test "output in another code page is refused only if that damages a name" {
+    { printf 'Ge\xE4nderter Datenbankkontext\n'; cat "$results"; } >message.txt
+    [ "$(conform --results message.txt)" = "$(conform --results "$results")" ]
+    sed 's/ssbroute_case_Adv/ssbroute_case_\xC4dv/' "$results" >name.txt
+    run -2 conform --results name.txt
+    shows 'save the file as UTF-8'
+}
