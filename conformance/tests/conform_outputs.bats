@@ -111,3 +111,11 @@ load conform
     diff <(conform "${options[@]}" --list | sort) <(sed -n 's/^error //p' known.txt | sort)
     [ ! -e known.txt.ssbroute.lock ]
 }
+
+@test "an own case with too many ways is refused before the run" {
+    two_outcomes
+    run -2 conform --cases corpus --ways 1 --impl 'touch started'
+    shows 'two/either: there are more than 1 ways'
+    [ ! -e started ]
+    run -0 conform --cases corpus --impl "${SSBROUTE@Q} serve"
+}

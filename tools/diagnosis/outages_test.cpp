@@ -264,6 +264,7 @@ TEST_F(Outage, TheIdentifierOfMsdbIsADifferenceOnlyForUserServices) {
         auto const before = estate();
         hosts["shop"].databases["msdb"].identifier = guid_4;
         return diagnosis::compare_estates({before.server(0)}, {estate().server(0)}, time(lint_time), {})
+            .value()
             .is_same();
     };
     EXPECT_TRUE(is_same_with("InternalMailService"));

@@ -23,6 +23,7 @@
 #include "cli/options/given_options.hpp"
 #include "cli/options/numbers.hpp"
 #include "cli/options/profile_options.hpp"
+#include "cli/options/question_options.hpp"
 #include "cli/options/seconds.hpp"
 #include "cli/options/timing_options.hpp"
 #include "cli/text/exit_warnings.hpp"
@@ -46,6 +47,7 @@
 #include "formats/json/timelines/golden_timeline_json.hpp"
 #include "io/files.hpp"
 #include "io/output/output_file.hpp"
+#include "oracle/exploration.hpp"
 
 namespace ssbroute::cli {
 namespace {
@@ -111,6 +113,16 @@ std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
                                                    conformance::RunOptions const& /*options*/,
                                                    ReportOptions const& /*reports*/) {
     return std::make_unique<conformance::RefusalCase>(input);
+}
+
+// Judging and explaining an answer follow every way through its case, under every reading.
+Expected<void> check_limits(GoldenCase const& golden, Limits const& limits) {
+    RoutingProcess process(golden.scenario);
+    Observer nobody;
+    return explore_within(limits, process, {}, OtherReadings::explored, nobody, [](WayTaken const&) {})
+        .map_error([&](Error const& error) {
+            return Error{golden.id, error.message};
+        });
 }
 
 Expected<std::vector<ErrorCase>> built_in_error_cases() {
@@ -200,6 +212,7 @@ Conform::Conform(CLI::App& program)
                      "Stop after N failures (default: no limit, or 100 with --exhaustive)")
         ->type_name("N")
         ->transform(whole_number_between(1, 1'000'000'000));
+    add_limit_of_ways(*command_, limits_);
     command_->add_option("--shard", shard_, "Run only part K of N")->type_name("K/N");
     auto* known =
         command_
@@ -363,6 +376,11 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
             places.push_back(eligible[place]);
         else
             shapes.push_back(labels[place].id);
+    if constexpr (std::is_same_v<Case, GoldenCase>) {
+        if (!paths_.empty())
+            for (auto const place : places)
+                if (auto const fits = check_limits(corpus[place], limits_); !fits) return stop(fits.error());
+    }
     auto options = this->options();
     if (!options) return stop(options.error());
     // A mistake in the list is reported before the run.

@@ -12,6 +12,7 @@
 #include "conformance/results/known_failures.hpp"
 #include "conformance/runner/runner.hpp"
 #include "model/error.hpp"
+#include "oracle/limits.hpp"
 
 namespace ssbroute::cli {
 
@@ -72,6 +73,7 @@ private:
     std::size_t every_ = 1;
     std::size_t jobs_ = 1;
     double timeout_ = 10;
+    Limits limits_;
     delivery::Timing timing_;
     std::size_t repeat_ = 1;
     std::size_t most_failures_ = 0;

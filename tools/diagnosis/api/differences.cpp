@@ -64,8 +64,9 @@ OrderedJson write_difference(diagnosis::Difference const& one, diagnosis::Estate
 
 }  // namespace
 
-diagnosis::EstateComparison compare_imports(formats::Import const& first, formats::Import const& second,
-                                            UtcTime now, diagnosis::ComparisonOptions const& options) {
+Expected<diagnosis::EstateComparison> compare_imports(formats::Import const& first,
+                                                      formats::Import const& second, UtcTime now,
+                                                      diagnosis::ComparisonOptions const& options) {
     return diagnosis::compare_estates(servers_to_compare(first), servers_to_compare(second), now, options);
 }
 

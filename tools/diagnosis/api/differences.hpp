@@ -7,8 +7,9 @@
 
 namespace ssbroute::api {
 
-diagnosis::EstateComparison compare_imports(formats::Import const& first, formats::Import const& second,
-                                            UtcTime now, diagnosis::ComparisonOptions const& options);
+Expected<diagnosis::EstateComparison> compare_imports(formats::Import const& first,
+                                                      formats::Import const& second, UtcTime now,
+                                                      diagnosis::ComparisonOptions const& options);
 
 /// The schema promises an entry for each identifier, so compare with `Listed::every_identifier`.
 formats::OrderedJson write_differences(diagnosis::EstateComparison const& result);

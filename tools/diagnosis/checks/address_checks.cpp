@@ -8,6 +8,8 @@
 
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/topics.hpp"
+#include "model/scenario.hpp"
+#include "oracle/answer.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -97,13 +99,12 @@ public:
         auto const reception = reception_of(message);
         auto const about =
             is_unknown ? std::string("an unknown service") : in_quotes(message.to_service_name.text());
-        bool const is_open = !reception.arrives && depends_on_missing_input(message);
+        bool const is_open = reception.fails && depends_on_missing_input(message);
         auto const result =
             is_open ? fmt::format("The input does not show whether a message to {} then arrives.", about)
                     : fmt::format("A message to {} is then {}.", about, reception.words);
         auto& finding = findings_.add(
-            reception.arrives || is_open ? Kind::own_address : Kind::own_address_without_delivery, table_,
-            own,
+            !reception.fails || is_open ? Kind::own_address : Kind::own_address_without_delivery, table_, own,
             fmt::format("{} to this server ({}), so the routes in msdb apply next. {}",
                         routes_with_verb(own, "points", "point"), own.front()->address.text(), result),
             "If the service is always on this server, use the address LOCAL. Otherwise, check the address "
@@ -115,7 +116,7 @@ public:
 private:
     // What msdb makes of a message.
     struct Reception {
-        bool arrives = false;
+        bool fails = false;
         std::string words;
     };
 
@@ -142,11 +143,15 @@ private:
     }
 
     [[nodiscard]] Reception ask(Message const& message) const {
-        auto const outcomes = permitted(table_.instance(), message, now_);
+        // The message comes from outside, and there is a time.
+        RoutingProcess process(*Scenario::create(table_.instance(), message, now_));
+        auto const found = answer_within({}, process, {}, OtherReadings::left_out);
+        if (!found) return {false, "routed in too many ways to check"};
+        auto const& outcomes = found->permitted;
         bool const arrives = std::all_of(outcomes.begin(), outcomes.end(), [](Outcome const& outcome) {
             return is_delivered(outcome) || is_sent_on(outcome);
         });
-        return {arrives, as_done(outcomes)};
+        return {!arrives, as_done(outcomes)};
     }
 
     // Exploring a choice among many network routes is slow, so messages with the same steps share the result.

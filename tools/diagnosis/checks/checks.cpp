@@ -6,8 +6,6 @@
 #include <variant>
 
 #include "diagnosis/lookup.hpp"
-#include "model/scenario.hpp"
-#include "oracle/answer.hpp"
 #include "routing/routes_in_scope.hpp"
 #include "text/utf_8.hpp"
 
@@ -237,12 +235,6 @@ std::vector<Route const*> pointers(std::span<Route const> routes) {
 std::vector<Route const*> joined(std::vector<Route const*> first, std::vector<Route const*> const& second) {
     first.insert(first.end(), second.begin(), second.end());
     return first;
-}
-
-std::vector<Outcome> permitted(Instance const& instance, Message const& message, UtcTime now) {
-    // The sending database is one of the instance's, and there is a time.
-    RoutingProcess process(*Scenario::create(instance, message, now));
-    return answer(process, {}, OtherReadings::left_out).permitted;
 }
 
 }  // namespace ssbroute::diagnosis

@@ -138,9 +138,6 @@ std::vector<Route const*> pointers(std::span<Route const> routes);
 /// `first` and, behind it, `second`.
 std::vector<Route const*> joined(std::vector<Route const*> first, std::vector<Route const*> const& second);
 
-/// What becomes of a message: the outcomes that are permitted.
-std::vector<Outcome> permitted(Instance const& instance, Message const& message, UtcTime now);
-
 // The checks of one table.
 void check_definitions(Table const& table, UtcTime now, Findings& findings);
 void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options, Findings& findings);

@@ -72,7 +72,7 @@ public:
             if (changes_.affect_all_to(ServiceName(service))) changed_services_.insert(service);
     }
 
-    Comparison run() {
+    Expected<Comparison> run() {
         Comparison result;
         std::size_t done = 0;
         for (auto const& database : instances_[0]->databases()) {
@@ -86,6 +86,7 @@ public:
             if (instances_[0]->database(database.name) == nullptr)
                 result.databases_only_in_second.push_back(database.name);
         compare_from(std::nullopt);
+        if (refusal_) return tl::unexpected(*refusal_);
         result.differences = std::move(differences_);
         return result;
     }
@@ -123,7 +124,7 @@ private:
     }
 
     [[nodiscard]] Differences compare_service(std::optional<std::string> const& origin, Name const& name,
-                                              std::vector<RoutingTable> const& tables) const {
+                                              std::vector<RoutingTable> const& tables) {
         auto identifiers = identifiers_for(name, tables);
         auto const any_other = compare_one(origin, name, {unused_guid(identifiers), StandsFor::any_other});
         for (auto const& group : changes_.identifier_groups()) {
@@ -228,7 +229,7 @@ private:
 
     // One difference for each side of a conversation, or one for both, or none.
     [[nodiscard]] Differences compare_one(std::optional<std::string> const& origin, Name const& name,
-                                          Identifier const& identifier) const {
+                                          Identifier const& identifier) {
         auto const sent_by = [&](SentBy side) {
             Message const message{.origin_database = origin,
                                   .sent_by = side,
@@ -243,7 +244,8 @@ private:
                               side,
                               ask(first),
                               ask(second),
-                              carried_identifier_changes(first, second)};
+                              refusal_ ? std::vector<CarriedIdentifierChange>()
+                                       : carried_identifier_changes(first, second)};
         };
         Differences found;
         found.push_back(sent_by(SentBy::initiator));
@@ -268,11 +270,19 @@ private:
                });
     }
 
-    [[nodiscard]] Answer ask(Scenario const& scenario) const {
+    // Once a message has exceeded the limits, the comparison is refused and nothing more is explored.
+    [[nodiscard]] Answer ask(Scenario const& scenario) {
+        if (refusal_) return {};
         RoutingProcess process(scenario);
-        return answer(
-            process, {},
+        auto found = answer_within(
+            options_.limits, process, {},
             options_.compared == Compared::permitted ? OtherReadings::left_out : OtherReadings::explored);
+        if (found) return std::move(*found);
+        auto const& message = scenario.message();
+        refusal_ = Error{fmt::format("{} from {}", message.to_service_name.text(),
+                                     message.origin_database.value_or("outside")),
+                         found.error().message};
+        return {};
     }
 
     [[nodiscard]] bool is_same_change(Difference const& a, Difference const& b) const {
@@ -290,12 +300,13 @@ private:
     std::set<BrokerIdentifier> guids_;
     std::set<Address> own_addresses_;
     std::vector<Difference> differences_;
+    std::optional<Error> refusal_;
 };
 
 }  // namespace
 
-Comparison compare(Instance const& first, Instance const& second, UtcTime now,
-                   ComparisonOptions const& options) {
+Expected<Comparison> compare(Instance const& first, Instance const& second, UtcTime now,
+                             ComparisonOptions const& options) {
     return Comparer(first, second, now, options).run();
 }
 

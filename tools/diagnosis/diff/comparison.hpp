@@ -29,6 +29,7 @@ enum class Listed : std::uint8_t {
 struct ComparisonOptions {
     Compared compared = Compared::permitted;
     Listed listed = Listed::every_identifier;
+    Limits limits = {};
     /// Counts the databases of a server.
     ReportProgress progress = {};
 };
@@ -74,8 +75,8 @@ struct Comparison {
 /// identifier that cannot make a difference to its message is covered by the one that stands for all others.
 /// Services that every database has are left out, unless a route or a configuration names them. In the order
 /// of the first's databases, outside last; then of names and identifiers, byte by byte, those that stand for
-/// others last.
-Comparison compare(Instance const& first, Instance const& second, UtcTime now,
-                   ComparisonOptions const& options = {});
+/// others last. Returns an Error if a message exceeds the limits.
+Expected<Comparison> compare(Instance const& first, Instance const& second, UtcTime now,
+                             ComparisonOptions const& options = {});
 
 }  // namespace ssbroute::diagnosis

@@ -56,7 +56,7 @@ Lines lines(Comparison const& comparison) {
 
 Comparison compared(InstanceBuilder const& first, InstanceBuilder const& second,
                     Compared what = Compared::permitted) {
-    return diagnosis::compare(first.made(), second.made(), time(lint_time), {what});
+    return diagnosis::compare(first.made(), second.made(), time(lint_time), {what}).value();
 }
 
 InstanceBuilder with(std::vector<Route> routes, std::vector<std::string> const& services = {}) {
@@ -304,7 +304,7 @@ TEST(Comparison, TellsOfEveryMessageThatIsAnsweredDifferently) {
     for (int round = 0; round < 150; ++round) {
         auto const first = some_instance(dice).made();
         auto const second = some_instance(dice).made();
-        auto const comparison = diagnosis::compare(first, second, time(lint_time));
+        auto const comparison = diagnosis::compare(first, second, time(lint_time)).value();
         for (auto const& one : comparison.differences) {
             EXPECT_EQ(asked(first, one.witness), answer_text(one.first));
             EXPECT_EQ(asked(second, one.witness), answer_text(one.second));
@@ -362,6 +362,7 @@ TEST(Comparison, MissesNoEffectOfASingleChange) {
         auto const second = Instance::create(parts).value();
         auto const found = diagnosis::compare(first, second, time(lint_time),
                                               {.listed = diagnosis::Listed::relevant_identifiers})
+                               .value()
                                .differences;
         for (auto const& message : every_message()) {
             if (asked(first, message) == asked(second, message)) continue;
@@ -383,7 +384,8 @@ TEST(Comparison, ListsIdentifiersOfUnrelatedDatabasesOnRequest) {
     };
     auto const listing = [&](diagnosis::Listed listed) {
         return lines(diagnosis::compare(here({}), here({route("R").to("Svc").at("TCP://a:1")}),
-                                        time(lint_time), {.listed = listed}));
+                                        time(lint_time), {.listed = listed})
+                         .value());
     };
     EXPECT_THAT(listing(diagnosis::Listed::relevant_identifiers),
                 ElementsAre(HasSubstr("Svc:"), HasSubstr("any other:")));

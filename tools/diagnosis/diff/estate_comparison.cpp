@@ -58,11 +58,13 @@ void omit_msdb_identity(Instance const& first, Instance const& second, Compariso
     });
 }
 
-EstateComparison::OfServer compare_servers(Server& first, Server& second, UtcTime now,
-                                           ComparisonOptions const& options) {
+Expected<EstateComparison::OfServer> compare_servers(Server& first, Server& second, UtcTime now,
+                                                     ComparisonOptions const& options) {
     EstateComparison::OfServer result{first.name, {}};
     fill_unreadable_databases(first, second, result.not_compared);
-    result.comparison = compare(first.active_instance(), second.active_instance(), now, options);
+    auto comparison = compare(first.active_instance(), second.active_instance(), now, options);
+    if (!comparison) return tl::unexpected(comparison.error());
+    result.comparison = std::move(*comparison);
     omit_msdb_identity(first.instance, second.instance, result.comparison);
     result.endpoint_changes = compare_endpoints(first, second, result.not_compared);
     result.has_endpoint =
@@ -77,8 +79,8 @@ bool EstateComparison::is_same() const {
            std::all_of(servers.begin(), servers.end(), [](OfServer const& one) { return one.is_same(); });
 }
 
-EstateComparison compare_estates(std::vector<Server> first, std::vector<Server> second, UtcTime now,
-                                 ComparisonOptions const& options) {
+Expected<EstateComparison> compare_estates(std::vector<Server> first, std::vector<Server> second, UtcTime now,
+                                           ComparisonOptions const& options) {
     if (first.size() == 1 && second.size() == 1) {
         first.front().name.clear();
         second.front().name.clear();
@@ -90,7 +92,9 @@ EstateComparison compare_estates(std::vector<Server> first, std::vector<Server> 
         if (before != nullptr && after != nullptr) {
             add_caveats(ComparedSide::first, *before, *after, result);
             add_caveats(ComparedSide::second, *after, *before, result);
-            result.servers.push_back(compare_servers(*before, *after, now, options));
+            auto compared = compare_servers(*before, *after, now, options);
+            if (!compared) return tl::unexpected(compared.error());
+            result.servers.push_back(std::move(*compared));
         } else if (before != nullptr) {
             result.servers_only_in_first.push_back(before->name);
         } else if (after != nullptr) {

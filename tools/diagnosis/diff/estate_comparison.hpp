@@ -44,7 +44,7 @@ struct EstateComparison {
 };
 
 /// Servers are paired by name, ignoring case. Two single servers are paired whatever their names.
-EstateComparison compare_estates(std::vector<Server> first, std::vector<Server> second, UtcTime now,
-                                 ComparisonOptions const& options);
+Expected<EstateComparison> compare_estates(std::vector<Server> first, std::vector<Server> second, UtcTime now,
+                                           ComparisonOptions const& options);
 
 }  // namespace ssbroute::diagnosis

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "cli/options/question_options.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
 #include "diagnosis/api/differences.hpp"
@@ -12,8 +13,9 @@
 namespace ssbroute::cli {
 namespace {
 
-diagnosis::EstateComparison compare_with_progress(formats::Import const& first, formats::Import const& second,
-                                                  UtcTime now, diagnosis::ComparisonOptions options) {
+Expected<diagnosis::EstateComparison> compare_with_progress(formats::Import const& first,
+                                                            formats::Import const& second, UtcTime now,
+                                                            diagnosis::ComparisonOptions options) {
     Progress progress("Comparing databases");
     options.progress = [&](std::size_t done, std::size_t total) { progress.update(done, total); };
     return api::compare_imports(first, second, now, options);
@@ -32,6 +34,7 @@ Diff::Diff(CLI::App& program)
     command_->add_flag("--json", json_, "Print JSON, with one entry per broker identifier");
     command_->add_flag("--contested", contested_,
                        "Also compare contested outcomes, which need the other answer to a reading");
+    add_limit_of_ways(*command_, limits_);
     options_.add_reading_to(*command_);
 }
 
@@ -56,7 +59,9 @@ ExitStatus Diff::run() const {
     auto const what =
         contested_ ? diagnosis::Compared::permitted_and_contested : diagnosis::Compared::permitted;
     auto const listed = json_ ? diagnosis::Listed::every_identifier : diagnosis::Listed::relevant_identifiers;
-    auto const result = compare_with_progress(*first, *second, reading->now, {what, listed});
+    auto const compared = compare_with_progress(*first, *second, reading->now, {what, listed, limits_});
+    if (!compared) return complain(compared.error());
+    auto const& result = *compared;
     if (!json_ && std::any_of(result.servers.begin(), result.servers.end(),
                               [](auto const& one) { return one.has_endpoint; }))
         complain({"note", "endpoint security and LISTENER_IP are not compared"});

@@ -6,6 +6,7 @@
 
 #include "cli/exit_status.hpp"
 #include "diagnosis/cli/options/import_options.hpp"
+#include "oracle/limits.hpp"
 
 namespace ssbroute::cli {
 
@@ -22,6 +23,7 @@ private:
     std::string second_;
     bool json_ = false;
     bool contested_ = false;
+    Limits limits_;
     ImportOptions options_;
 };
 

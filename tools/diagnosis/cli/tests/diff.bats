@@ -227,3 +227,11 @@ JSON
         contains "no differences in the parts that were compared" "Not compared:" "database Sales, which could not be read"
     done
 }
+
+@test "a message that can take too many ways is refused" {
+    echo "USE Sales; CREATE ROUTE A WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://a:4022'" >a.sql
+    { cat a.sql; echo "CREATE ROUTE B WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://b:4022'"; } >b.sql
+    run -2 ssbroute diff --ways 1 a.sql b.sql
+    contains "Stock from Sales: there are more than 1 ways"
+    run -1 ssbroute diff --ways 2 a.sql b.sql
+}

@@ -297,8 +297,8 @@ TEST(ServerNames, AComparisonPairsAServerByItsMergedName) {
     auto const before = servers_of({script("hub"), script("db.east.test")});
     auto const after =
         servers_of({script("hub"), script("db.east.test"), script("db", "USE Extra CREATE QUEUE Second")});
-    EXPECT_TRUE(diagnosis::compare_estates(before, after, script_time(), {}).is_same());
-    EXPECT_TRUE(diagnosis::compare_estates(after, before, script_time(), {}).is_same());
+    EXPECT_TRUE(diagnosis::compare_estates(before, after, script_time(), {}).value().is_same());
+    EXPECT_TRUE(diagnosis::compare_estates(after, before, script_time(), {}).value().is_same());
 }
 
 std::string capitalized(std::string name) {
