@@ -24,8 +24,6 @@ void append(std::string& text, char32_t letter) {
         text += static_cast<char>(static_cast<unsigned char>(letter - stray_byte));
 }
 
-bool is_utf_8(std::string_view text) { return utf8::is_valid(text.begin(), text.end()); }
-
 std::size_t utf_16_length(std::string_view utf_8) {
     auto const letters = letters_of(utf_8);
     auto const is_pair = [](char32_t letter) { return letter >= 0x10000 && letter < stray_byte; };

@@ -17,8 +17,6 @@ Letters letters_of(std::string_view utf_8);
 /// Appends a letter, or a stray byte, to `text`.
 void append(std::string& text, char32_t letter);
 
-bool is_utf_8(std::string_view text);
-
 /// What nvarchar counts: a character beyond the basic plane is two.
 std::size_t utf_16_length(std::string_view utf_8);
 

@@ -99,10 +99,5 @@ TEST(Utf16Length, CountsWhatIsBeyondTheBasicPlaneTwice) {
     EXPECT_EQ(utf_16_length("\xFF"), 1U);
 }
 
-TEST(IsUtf8, IsFalseForOneStrayByte) {
-    EXPECT_TRUE(is_utf_8("caf\u00E9"));
-    EXPECT_FALSE(is_utf_8("caf\xE9"));
-}
-
 }  // namespace
 }  // namespace ssbroute

@@ -71,8 +71,7 @@ void ProfileOptions::add_to(CLI::App& command) {
                     "Choose how to read an ambiguity in the documentation; see `ssbroute rules`")
         ->type_name("ID=ANSWER")
         ->take_all()
-        ->expected(1)
-        ->allow_extra_args(false);
+        ->expected(1);
     command
         .add_option_function<std::string>(
             "--profile", [this](std::string const& path) { profile_file = path; },

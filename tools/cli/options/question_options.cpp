@@ -19,8 +19,6 @@ void QuestionOptions::add_to(CLI::App& command) {
                      [this](std::uint64_t number) { seed = number; })
         ->type_name("SEED");
     answers.add_to(command);
-    // These commands also accept `--reading A=x B=y`.
-    command.get_option("--reading")->allow_extra_args();
     command.add_flag("--no-contested", no_contested, "Omit outcomes that need the other answer to a reading");
     add_limit_of_ways(command, limits);
 }

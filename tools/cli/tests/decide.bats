@@ -330,14 +330,16 @@ on_terminal() {
     iconv -f UTF-8 -t UTF-16LE send.json >little.json
     iconv -f UTF-8 -t UTF-16 send.json >marked.json
     sed 's/OrderParts/Auftr\xE4ge/' send.json >latin.json
-    refused "UTF-16 that does not begin with a byte order mark" ssbroute decide little.json
-    refused "save the file as UTF-8" ssbroute decide latin.json
+    refused "little.json: line 1: found a zero byte" ssbroute decide little.json
+    [[ $stderr == *"UTF-16 that does not begin with a byte order mark"* ]]
+    refused "latin.json: line " ssbroute decide latin.json
+    [[ $stderr == *"save the file as UTF-8" ]]
     [ "$(ssbroute decide --json - <marked.json)" = "$(ssbroute decide --json - <send.json)" ]
 }
 
-@test "invalid UTF-8 is told by line and column" {
+@test "invalid UTF-8 is reported with its line" {
     printf '{\n"now": "\xff"}' >invalid.json
-    refused "invalid.json: line 2, column 9: " ssbroute decide invalid.json
+    refused "invalid.json: line 2: found bytes that are not UTF-8" ssbroute decide invalid.json
 }
 
 @test "NaN is told by line and column" {

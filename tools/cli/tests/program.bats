@@ -122,11 +122,11 @@ misused() {
     local both
     both=$(ssbroute decide send.json deliver.json --json)
     prints "$both" ssbroute decide --json --reading expiry-instant=live send.json deliver.json
-    prints "$both" ssbroute decide --reading=expiry-instant=live self-address=address-or-mirror send.json deliver.json --json
+    prints "$both" ssbroute decide --reading=expiry-instant=live --reading self-address=address-or-mirror send.json deliver.json --json
     for shard in 1 2; do
         ssbroute conform --cases group.json --impl "${SSBROUTE@Q} serve" --shard "$shard/2" --report "json=$shard.json"
     done
-    ssbroute report merge --report tap=all.tap junit=all.xml 1.json 2.json
+    ssbroute report merge --report tap=all.tap --report junit=all.xml 1.json 2.json
     [ "$(grep -c '^ok [0-9]* - rules/matching/' all.tap)" -eq 2 ]
     [ -s all.xml ]
 }
@@ -228,8 +228,8 @@ misused() {
     prints "$sent" ssbroute decide --json a=
     refused "unexpected argument '[x]';" ssbroute conform --impl true '[x]'
     run -0 ssbroute conform --cases group.json --impl "${SSBROUTE@Q} serve" --repeat 010 --report json=-
-    contains '"repeat":10,'
-    refused "expected a whole number" ssbroute conform --impl true --jobs 0x2
+    contains '"repeat": 10,'
+    refused "--jobs: expected a whole number" ssbroute conform --impl true --jobs 0x2
 }
 
 @test "help and version are results: standard output that takes no more is told" {

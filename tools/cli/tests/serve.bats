@@ -95,7 +95,7 @@ LINES
     [ "${lines[5]}" = '{"error":"expected an object, found an array"}' ]
     [[ ${lines[6]} == '{"error":"line 1, column '*'"}' ]]
     [[ ${lines[7]} == '{"error":"line 1, column 1: '*'"}' ]]
-    [[ ${lines[8]} == '{"error":"line 1, column 11: '*'"}' ]]
+    [[ ${lines[8]} == '{"error":"line 1: found a zero byte'*'"}' ]]
 }
 
 @test "another protocol is answered with error" {

@@ -116,8 +116,7 @@ Lint::Lint(CLI::App& program)
     command_->add_option("--ignore", ignored_, "Do not report or fix findings with this id (repeatable)")
         ->type_name("ID")
         ->take_all()
-        ->expected(1)
-        ->allow_extra_args(false);
+        ->expected(1);
     command_->add_option("--soon", soon_days_, "Report routes that expire within this many days (default 7)")
         ->type_name("DAYS")
         ->transform(whole_number_between(0, std::numeric_limits<std::uint32_t>::max()));

@@ -18,8 +18,7 @@ void EstateOptions::add_aliases_to(CLI::App& command) {
                     "Treat HOST or HOST:PORT, such as a listener, as the server NAME (repeatable)")
         ->type_name("HOST=NAME")
         ->take_all()
-        ->expected(1)
-        ->allow_extra_args(false);
+        ->expected(1);
 }
 
 Expected<EstateInput> EstateOptions::read() const {

@@ -88,8 +88,7 @@ void add_live_options(CLI::App& command, LiveOptions& live) {
         command.add_option("--server", live.servers, "Query a live server through sqlcmd (repeatable)")
             ->type_name("SERVER")
             ->take_all()
-            ->expected(1)
-            ->allow_extra_args(false);
+            ->expected(1);
     command
         .add_option("--user", live.user,
                     "SQL login for --server and generated scripts; the password is in SQLCMDPASSWORD")
@@ -132,23 +131,20 @@ void ImportOptions::add_assignments_to(CLI::App& command) {
                     "Read a file, folder or wildcard as the server NAME (repeatable)")
         ->type_name("NAME=FILE")
         ->take_all()
-        ->expected(1)
-        ->allow_extra_args(false);
+        ->expected(1);
     command
         .add_option("--database-for", scoped_databases,
                     "Like --database, for one named server, file, folder or wildcard (repeatable)")
         ->type_name("WHERE=DATABASE")
         ->take_all()
-        ->expected(1)
-        ->allow_extra_args(false);
+        ->expected(1);
 }
 
 void ImportOptions::add_reading_to(CLI::App& command) {
     command.add_option("-v", variables, "Set a SQLCMD variable (repeatable)")
         ->type_name("NAME=VALUE")
         ->take_all()
-        ->expected(1)
-        ->allow_extra_args(false);
+        ->expected(1);
     command.add_option("--database", database, "Database to use when the input names none")
         ->type_name("DATABASE");
     command
@@ -162,8 +158,7 @@ void ImportOptions::add_reading_to(CLI::App& command) {
                     "Leave out files and folders that match this name or wildcard (repeatable)")
         ->type_name("PATTERN")
         ->take_all()
-        ->expected(1)
-        ->allow_extra_args(false);
+        ->expected(1);
 }
 
 Expected<NameAndValue> name_and_value(std::string_view option, std::string const& text,

@@ -76,7 +76,8 @@ migrations() {
     ln -s nowhere deploy/gone.sql
     truncate -s 1G deploy/dump.sql
     refused "deploy/dump.sql: larger than the limit of 32 MB" ssbroute lint deploy
-    refused "leave it out with --exclude" ssbroute lint deploy --exclude dump.sql
+    refused "deploy/gone.sql: cannot open the file" ssbroute lint deploy --exclude dump.sql
+    [[ $stderr == *"leave it out with --exclude"* ]]
     run -0 ssbroute lint deploy --exclude dump.sql --exclude gone.sql
 }
 
