@@ -404,7 +404,7 @@ std::optional<Error> Importer::add(ImportedInstance instance) {
     binding.add({instance.name, instance.name});
     binding.add_listeners(instance.name, instance.background.facts);
     assignment_.complete.push_back(instance.name);
-    for (auto const& name : restore_names(instance)) binding.add_saved(name);
+    for (auto const& name : other_names(instance)) binding.add_saved(name);
     for (auto const& database : instance.instance.databases())
         for (auto const* route : database.routes.as_given()) binding.count(*route);
     if (servers_.has(instance.name) || !given_names_.insert(ascii::lower(instance.name)).second)

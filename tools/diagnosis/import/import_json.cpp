@@ -6,6 +6,7 @@
 
 #include "diagnosis/import/facts_json.hpp"
 #include "diagnosis/import/import.hpp"
+#include "diagnosis/import/migration.hpp"
 #include "formats/json/object_reader.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/ascii.hpp"
@@ -35,21 +36,6 @@ Expected<ServiceOfDatabase> read_service_of_database(Json const& value) {
     return result;
 }
 
-// Earlier releases saved a statement that was not evaluated only as an assumption about a database or server.
-void restore_doubts(Instance const& instance, Background& background) {
-    for (auto const& assumption : background.assumptions) {
-        if (assumption.unknown != Unknown::statement) continue;
-        for (auto const& database : instance.databases()) {
-            if (!assumption.database.empty() &&
-                !ascii::equal_without_case(assumption.database, database.name))
-                continue;
-            auto& facts = background.facts.databases[database.name];
-            facts.doubted_routes.emplace(any_name, Doubt{{}, assumption.sentence});
-            facts.doubted_services.emplace(any_name, Doubt{{}, assumption.sentence});
-        }
-    }
-}
-
 Expected<ImportedInstance> read_imported_instance(Json const& value) {
     ObjectReader reader(value, {"name", "instance", "assumptions", "services_without_contract", "facts"});
     auto name = reader.required_text("name");
@@ -60,7 +46,6 @@ Expected<ImportedInstance> read_imported_instance(Json const& value) {
                     read_service_of_database),
         reader.made("facts", reader.find("facts"), read_server_facts).value_or(ServerFacts{})};
     if (reader.fault()) return tl::unexpected(*reader.fault());
-    if (doubts_in(background.facts).empty()) restore_doubts(*instance, background);
     return ImportedInstance{std::move(name), std::move(*instance), std::move(background)};
 }
 
@@ -122,8 +107,7 @@ Expected<Reported> read_reported(Json const& value) {
     reported.message = reader.required_text("message");
     if (!reader.flag("is_certain", true)) reported.certainty = Certainty::assumed;
     reported.is_advisory = reader.flag("is_advisory", false);
-    // Earlier releases did not save this member.
-    reported.is_omission = reader.flag("is_omission", reported.message.starts_with(dialog_not_evaluated));
+    reported.is_omission = reader.flag("is_omission", false);
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return reported;
 }
@@ -193,6 +177,7 @@ Expected<Import> read_import(Json const& value) {
     import.reported = reader.list("reported", reader.find("reported"), read_reported);
     if (reader.fault()) return tl::unexpected(*reader.fault());
     if (auto fault = put_together(import, std::move(messages))) return tl::unexpected(std::move(*fault));
+    migrate(import);
     return import;
 }
 

@@ -1,6 +1,8 @@
 // Holds the reader of imports to the texts in ../inputs/import.json; the program of the tests of this folder.
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "diagnosis/import/import.hpp"
@@ -9,6 +11,9 @@
 
 namespace ssbroute::formats {
 namespace {
+
+using testing::ElementsAre;
+using testing::Key;
 
 Import read(std::string const& text) { return read_import(parse_json(text).value()).value(); }
 
@@ -60,6 +65,46 @@ TEST(WriteImport, HasItsListsEvenWhereTheyAreEmpty) {
     EXPECT_EQ(to_line(written),
               R"({"instances":[{"name":"A","instance":{"databases":[{"name":"msdb","routes":[]}]}}],)"
               R"("messages":[],"reported":[]})");
+}
+
+// An import of server A, which has the databases Sales and Parts.
+Import saved_with(std::string const& members) {
+    return read(
+        R"({"instances": [{"name": "A", "instance": {"databases": [{"name": "msdb"}, {"name": "Sales"},
+        {"name": "Parts"}]}, )" +
+        members + "}]}");
+}
+
+TEST(Migration, TurnsAnUnevaluatedStatementIntoDoubtsUnlessTheImportHasSome) {
+    auto const doubted = [](std::string const& database, std::string const& facts = "{}") {
+        auto const import = saved_with(R"("assumptions": [{"id": "statement-not-evaluated", "message": "x",
+            "database": )" + database + R"(}], "facts": )" +
+                                       facts);
+        std::set<std::string> databases;
+        for (auto const& one : doubts_in(import.instances[0].background.facts))
+            databases.emplace(one.database);
+        return databases;
+    };
+    EXPECT_THAT(doubted(R"("sales")"), ElementsAre("Sales"));
+    EXPECT_THAT(doubted("null"), ElementsAre("Parts", "Sales", "msdb"));
+    EXPECT_THAT(doubted("null", R"({"databases": {"Parts": {"doubted_identifier": {"statement": "x"}}}})"),
+                ElementsAre("Parts"));
+}
+
+TEST(Migration, TakesAQualifiedHostForAMergedNameUnlessTheImportHasSome) {
+    auto const merged = [](std::string const& facts) {
+        return saved_with(R"("facts": )" + facts).instances[0].background.facts.merged_names;
+    };
+    EXPECT_THAT(merged(R"({"hosts": ["A", "a.live.test", "b.live.test"]})"), ElementsAre(Key("a.live.test")));
+    EXPECT_THAT(merged(R"({"hosts": ["A", "a.live.test"], "merged_names": {"a.lab.test": []}})"),
+                ElementsAre(Key("a.lab.test")));
+}
+
+TEST(Migration, MarksAnUnevaluatedDialogAsOmittedInput) {
+    auto saved = parse_json(everything).value();
+    EXPECT_FALSE(read(saved.dump()).reported.at(0).is_omission);
+    saved["reported"][0]["message"] = "dialog not evaluated: @to is only known at run time";
+    EXPECT_TRUE(read(saved.dump()).reported.at(0).is_omission);
 }
 
 std::optional<Error> fault_of_import(std::string const& text) {

@@ -15,6 +15,7 @@ import_library = static_library(
         'foreign_files.cpp',
         'import.cpp',
         'import_json.cpp',
+        'migration.cpp',
         'project/project.cpp',
         'project/project_file.cpp',
         'project/publish.cpp',

@@ -166,17 +166,8 @@ void record_assumed_names(Servers const& servers, std::vector<std::string> const
     for (auto& one : import.instances) recorder.list_assumptions(one);
 }
 
-std::vector<BoundName> restore_names(ImportedInstance& saved) {
-    auto& facts = saved.background.facts;
-    auto const own = ServerIdentity::parse(facts.server_name ? facts.server_name->value : saved.name);
-    auto const is_given = [&](std::string const& host) {
-        return ascii::equal_without_case(host, ServerIdentity::parse(saved.name).host);
-    };
-    if (facts.merged_names.empty())
-        for (auto const& host : facts.hosts)
-            if (first_label(host) != host && ascii::equal_without_case(first_label(host), own.host) &&
-                !is_given(host))
-                facts.merged_names.try_emplace(host + own.instance.value_or(""));
+std::vector<BoundName> other_names(ImportedInstance const& saved) {
+    auto const& facts = saved.background.facts;
     std::vector<BoundName> names;
     if (facts.server_name) names.push_back({facts.server_name->value, saved.name, BoundName::Kind::stated});
     for (auto const& merged : facts.merged_names)

@@ -14,8 +14,7 @@ namespace ssbroute::formats {
 void record_assumed_names(Servers const& servers, std::vector<std::string> const& complete,
                           ImportOptions const& options, Import& import);
 
-/// The names of a saved server other than its own. Earlier releases saved a merged name only as a host, so
-/// this adds it to the facts.
-std::vector<BoundName> restore_names(ImportedInstance& saved);
+/// The names of a saved server other than its own.
+std::vector<BoundName> other_names(ImportedInstance const& saved);
 
 }  // namespace ssbroute::formats
