@@ -673,9 +673,12 @@ std::optional<Reported> Importer::apply_removals(ImportedMessage& message, std::
     if (has_sender) return std::nullopt;
     return Reported{
         *last.removed_at, last.is_replaced ? Severity::note : Severity::warning,
-        fmt::format("this {} the dialog to '{}' at {}, which is therefore not checked{}",
-                    last.is_replaced ? "replaces" : "removes", message.message.to_service_name.text(),
-                    file_and_line(message.place), last.is_replaced ? "" : cleanup_advice(*last.removed_at)),
+        fmt::format(
+            "this {} the dialog {}to '{}' at {}, which is therefore not checked{}",
+            last.is_replaced ? "replaces" : "removes",
+            message.from_service_name ? fmt::format("from '{}' ", message.from_service_name->text()) : "",
+            message.message.to_service_name.text(), file_and_line(message.place),
+            last.is_replaced ? "" : cleanup_advice(*last.removed_at)),
         Certainty::certain, true};
 }
 

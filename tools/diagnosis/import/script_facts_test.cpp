@@ -131,7 +131,8 @@ TEST(ScriptDialogs, AreAnsweredBeforeAClosingTeardown) {
     EXPECT_THAT(result.instances.front().instance.databases_with_service(ServiceName("S")), SizeIs(1));
     EXPECT_THAT(result.reported, says("before this teardown"));
     EXPECT_FALSE(facts(new_sales + teardown).databases.contains("Sales"));
-    EXPECT_THAT(sales(dialog + "DROP SERVICE S").services, IsEmpty());
+    EXPECT_THAT(sales("CREATE SERVICE T ON QUEUE Q " + dialog + "DROP SERVICE S").services,
+                ElementsAre(testing::Key("T")));
 }
 
 TEST(ScriptText, ProseAndColorCodesHideNoStatement) {

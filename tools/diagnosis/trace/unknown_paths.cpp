@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/cannot_tell.hpp"
 #include "diagnosis/walk/doubts.hpp"
@@ -18,7 +19,13 @@ UnknownPaths::UnknownPaths(Estate const& estate, Conversation const& conversatio
                 hops_.push_back({walk.is_return(), estate.server(hop.server).name,
                                  hop.link ? std::optional(hop.link->address) : std::nullopt});
 
-    auto const reasons = cannot_tell_reasons(estate, conversation, trip);
+    auto reasons = cannot_tell_reasons(estate, conversation, trip);
+    for (auto const& walk : trip.walks)
+        for (auto const& hop : walk.hops)
+            if (!is_blocked_ && hop.ending == Ending::delivered)
+                if (auto found =
+                        use_of_master(estate.server(hop.server), estate.database({hop.server, hop.database})))
+                    reasons.push_back(std::move(*found));
     Gap gap;
     if (!reasons.empty())
         gap = {reasons.front().message, reasons.front().advice};

@@ -67,6 +67,15 @@ SQL
     contains 'not acknowledged'
 }
 
+@test "a service in master is traced only if an export gives the state of its broker" {
+    printf '%s\n' 'USE master CREATE QUEUE Inbox CREATE SERVICE Till ON QUEUE Inbox ([DEFAULT])' \
+        "CREATE ROUTE Here WITH ADDRESS = 'LOCAL'" \
+        "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Till' WITH ENCRYPTION = OFF" >master.sql
+    refused "cannot tell: Service 'Till' is in master" ssbroute trace-route master.sql
+    printf '%s\n' name,is_broker_enabled master,1 >databases.csv
+    ssbroute trace-route databases.csv master.sql
+}
+
 @test "beside an unknown path, only the blocked one is shown as a failure" {
     servers
     printf '%s\n' ':connect shop' "USE Sales CREATE ROUTE Spare WITH ADDRESS = 'TCP://annex:4022'" \

@@ -87,7 +87,8 @@ answers() {
     created=Unrelated answers 'blocked sending-service-missing' ''
     created=Unrelated database_statement=USE answers arrives ''
     [[ $output == *"'Sales' has the sending service 'Orders'"* ]]
-    answers 'blocked sending-service-missing' '' 'DROP SERVICE Orders;'
+    answers 'blocked sending-service-missing' '' \
+        "DROP SERVICE Orders; BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;"
 }
 
 @test "a misspelled sending service gets a warning, and no executable return route" {
@@ -161,7 +162,7 @@ local_dialog() {
     [[ ${lines[0]} == "Stock from Shop: deliver"* && ${lines[-1]} == *"error:"* ]]
     run -1 ssbroute lint shop.sql
     [[ ${lines[0]} == "1 error"* ]]
-    local_dialog "DROP SERVICE Till"
+    local_dialog "ALTER DATABASE Shop SET READ_ONLY"
     run -0 ssbroute where shop.sql
     [ "${lines[0]}" = "Stock from Shop: blocked" ]
     local_dialog "IF RAND() > 0.5 DROP SERVICE Stock"

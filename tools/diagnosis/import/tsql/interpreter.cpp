@@ -226,6 +226,7 @@ private:
     std::optional<Goal> guard_;       // where the guard that was stepped over leads
 
     OnError on_error_ = OnError::ignore;
+    bool may_abort_batch_ = false;          // the connection has SET XACT_ABORT ON
     std::optional<Place> failed_at_;        // in this batch, outside TRY
     std::optional<Doubt> may_have_failed_;  // the same, if it is not certain
     std::size_t failures_ = 0;
@@ -311,6 +312,7 @@ void Interpreter::connect(Connection const& connection) {
     else if (!is_start_server(connection))
         servers_.binding().use(connection.server, connection.place);
     has_connect_ = true;
+    may_abort_batch_ = false;
     session_.connect(server_of(connection));
     new_database_.clear();
 }
@@ -348,6 +350,7 @@ void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
     concerns_routing_ = concerns_routing_ || concerns_routing(parsed.statements) ||
                         std::any_of(parsed.reported.begin(), parsed.reported.end(),
                                     [](Reported const& one) { return one.certainty == Certainty::certain; });
+    may_abort_batch_ = may_abort_batch_ || has_phrase(batch.text(), "xact_abort on");
     failed_at_.reset();
     may_have_failed_.reset();
     if (batches_with_error_ > 0) --batches_with_error_;
@@ -452,6 +455,7 @@ void Interpreter::report(Reported remark) {
     else
         remarks_.add(std::move(remark));
     fail(at);
+    if (may_abort_batch_ && !catch_block_) paths_.fork(batch_end_, {at, "an error after SET XACT_ABORT ON"});
 }
 
 void Interpreter::fail(Place const& at) {

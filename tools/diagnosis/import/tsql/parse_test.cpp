@@ -918,7 +918,8 @@ TEST(SkippedStatement, GoesToTheEndOfTheBatchForModules) {
             parse_text("DROP ROUTE a " + module + " CREATE ROUTE b WITH ADDRESS = 'LOCAL' DROP ROUTE c");
         EXPECT_EQ(routes_in(result.statements), "-a") << module;
         EXPECT_THAT(result.reported, testing::SizeIs(1)) << module;
-        EXPECT_EQ(result.reported.front().severity, Severity::note);
+        EXPECT_EQ(result.reported.front().severity,
+                  module.ends_with("END") ? Severity::warning : Severity::note);
         EXPECT_THAT(parse_text(module + " SELECT 1").reported, IsEmpty()) << module;
     }
 }

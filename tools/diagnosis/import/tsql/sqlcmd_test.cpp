@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "diagnosis/import/tsql/statement.hpp"
 #include "text/trim.hpp"
 
 namespace ssbroute::formats {
@@ -127,9 +128,9 @@ TEST(ReadScript, PutsVariablesIn) {
                 ElementsAre("x $5 $( a ) $(a b) $"));
 }
 
-TEST(ReadScript, ExpandsAVariableInAValueAndWarns) {
+TEST(ReadScript, WarnsOfAVariableInAValueAndLeavesTheValueUnknown) {
     auto const result = script(":setvar a x\n:setvar b \"$(a)!\"\n:setvar price $5\n$(b)$(price)");
-    EXPECT_THAT(steps_of(result), ElementsAre("x!$5"));
+    EXPECT_THAT(steps_of(result), ElementsAre(fmt::format("{}$5", unknown_text)));
     EXPECT_THAT(reported_by(result),
                 ElementsAre(AllOf(StartsWith("a.sql:2:1 warning"), HasSubstr("write the value out"))));
 }
@@ -137,7 +138,7 @@ TEST(ReadScript, ExpandsAVariableInAValueAndWarns) {
 TEST(ReadScript, WarnsIfAVariableChangesAfterItsBatchUsedIt) {
     auto const adds_go = ElementsAre(AllOf(StartsWith("a.sql:3:1 warning"), HasSubstr("add GO")));
     auto const result = script(":setvar a x\n$(a)\n:setvar A y\n$(a)");
-    EXPECT_THAT(steps_of(result), ElementsAre("x\ny"));
+    EXPECT_THAT(steps_of(result), ElementsAre(fmt::format("{}\ny", unknown_text)));
     EXPECT_THAT(reported_by(result), adds_go);
     EXPECT_THAT(reported_by(script(":setvar a x\n$(a)\n:setvar a")), adds_go);
     EXPECT_THAT(reported_by(Reading{{{"b.sql", "$(a)"}}}(":setvar a x\n:r b.sql\n:setvar a y")), adds_go);
@@ -171,7 +172,7 @@ TEST(ReadScript, ReconnectsToTheCurrentServerByItsBuiltInVariable) {
 
 TEST(ReadScript, ChangesTheVariablesThatItIsGiven) {
     Reading read{{}, {{"A", "1"}, {"b", "2"}, {"c", "3"}}};
-    EXPECT_THAT(steps_of(read("$(a)$(B)\n:setvar B 9\n$(b)\n:setvar c")), ElementsAre("12\n9"));
+    EXPECT_THAT(steps_of(read("$(a)$(B)\nGO\n:setvar B 9\n$(b)\n:setvar c")), ElementsAre("12", "9"));
     EXPECT_THAT(read.variables, ElementsAre(testing::Pair("A", "1"), testing::Pair("b", "9")));
 }
 

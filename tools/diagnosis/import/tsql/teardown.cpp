@@ -2,10 +2,25 @@
 
 #include <algorithm>
 
+#include "diagnosis/import/tsql/broker_text.hpp"
 #include "diagnosis/import/tsql/classifier.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
+namespace {
+
+// The usual condition on a DROP only tests whether the object exists.
+bool reads_catalog(If::Branch const& branch) {
+    return has_any_phrase(branch.condition.text,
+                          {"sys", "sysobjects", "sysdatabases", "information_schema", "object_id", "db_id"});
+}
+
+bool is_optional(Statement const& statement) {
+    auto const* choice = std::get_if<If>(&statement.what);
+    return choice != nullptr && !std::all_of(choice->branches.begin(), choice->branches.end(), reads_catalog);
+}
+
+}  // namespace
 
 Teardown::Object Teardown::object_of(std::string const& server, Change const& change) {
     // A server has one endpoint, and the status of a queue belongs to the queue.
@@ -31,8 +46,11 @@ void Teardown::add(Server const& server, Change const& change) {
 }
 
 void Teardown::find_dropped(std::string database) {
+    auto const is_removal = [](auto const& one) { return purpose_of(*one.second) == Purpose::cleanup; };
+    bool const has_several_steps = std::count_if(cleanup_.begin(), cleanup_.end(), is_removal) > 1;
     for (auto const& [name, statement] : cleanup_) {
-        if (!servers_.has(name)) continue;
+        // If an optional step does not run, a dialog that it would end meets the effects of the other steps.
+        if (!servers_.has(name) || (has_several_steps && any_statement(*statement, is_optional))) continue;
         auto& server = servers_.named(name);
         any_statement(*statement, [&](Statement const& one) {
             if (auto const* use = std::get_if<UseDatabase>(&one.what)) database = use->database.text;

@@ -192,18 +192,26 @@ std::string with_constants(std::string const& text, unsigned truths) {
     return fmt::format(fmt::runtime(text), constant(0), constant(1), constant(2));
 }
 
+// All three dialogs are left out if a script drops their sending service.
+constexpr auto left_out = "xxx";
+
+std::string verdicts_or_left_out(std::string const& script) {
+    auto const verdicts = verdicts_after(script);
+    return verdicts.empty() ? left_out : verdicts;
+}
+
 TEST(Branches, ADefiniteVerdictHoldsOnEveryBranch) {
     auto const property = rc::detail::toProperty([] {
         auto const piece = script();
         auto const original = fmt::format(fmt::runtime(piece.original), "EXISTS (SELECT * FROM dbo.A)",
                                           "(SELECT COUNT(*) FROM dbo.B) > 9", "EXISTS (SELECT * FROM dbo.C)");
-        auto const verdicts = verdicts_after(original);
+        auto const verdicts = verdicts_or_left_out(original);
         RC_TAG(fmt::format("the verdict {}", verdicts.at(static_cast<std::size_t>(choice(3)))));
         RC_LOG() << original << verdicts << '\n';
         for (unsigned truths = 0; truths < 1U << condition_count && verdicts != "???"; ++truths) {
-            auto const on_branch = verdicts_after(with_constants(piece.plain, truths));
+            auto const on_branch = verdicts_or_left_out(with_constants(piece.plain, truths));
             RC_LOG() << "branch " << truths << ": " << on_branch << '\n';
-            for (std::size_t i = 0; i < verdicts.size(); ++i)
+            for (std::size_t i = 0; i < verdicts.size() && on_branch != left_out; ++i)
                 RC_ASSERT(verdicts[i] == '?' || verdicts[i] == on_branch.at(i));
         }
     });

@@ -374,7 +374,7 @@ TEST(Boundary, AFileWithoutBrokerStatementsCountsIfItChangesWhatTheOthersUse) {
 
 TEST(Boundary, IncludedTextCountsAsTheFilesOwn) {
     EXPECT_EQ(verdicts_of({{"all.sql", ":r s.sql\nEXEC (@x)"}, {"s.sql", working_setup}}), "???");
-    EXPECT_EQ(verdicts_with(":r gone.sql"), "+++");
+    EXPECT_EQ(verdicts_with(":r gone.sql"), "???");
     EXPECT_EQ(verdicts_after(":r gone.sql"), "???");
 }
 
@@ -416,7 +416,7 @@ TEST(Boundary, AServiceNeedsItsQueueAndContracts) {
         {"-++", "DROP SERVICE Stock CREATE SERVICE Stock ON QUEUE Next ([DEFAULT]) CREATE QUEUE Next"},
         {"-++", "DROP SERVICE Stock CREATE SERVICE Stock ON QUEUE other.StockQueue ([DEFAULT])"},
         {"+++", "DROP SERVICE Stock IF ? CREATE QUEUE Next CREATE SERVICE Stock ON QUEUE Next ([DEFAULT])"},
-        {"---", "DROP SERVICE Till CREATE SERVICE Till ON QUEUE Next"},
+        {"", "DROP SERVICE Till CREATE SERVICE Till ON QUEUE Next"},
         {"-++",
          "CREATE CONTRACT C (M SENT BY ANY) DROP SERVICE Stock CREATE SERVICE Stock ON QUEUE StockQueue "
          "([DEFAULT], c)"},
@@ -515,8 +515,8 @@ TEST(Cleanup, ADialogThatALaterScriptRemovesIsNotChecked) {
         "+++");
     // Only the procedure can still begin a dialog.
     EXPECT_EQ(verdicts_with("DROP SERVICE Till", procedure), "-");
-    // A teardown at the end of the same script is skipped instead.
-    EXPECT_EQ(verdicts_after(procedure + "DROP PROC Notify DROP SERVICE Stock"), "+++-");
+    // The script's other dialogs could still begin, so this is no teardown.
+    EXPECT_EQ(verdicts_after(procedure + "DROP PROC Notify DROP SERVICE Stock"), "-++");
 }
 
 TEST(AvailabilityGroup, RejectsEnableBroker) {
@@ -529,6 +529,48 @@ TEST(AvailabilityGroup, RejectsEnableBroker) {
          "'a' "
          "ALTER AVAILABILITY GROUP g REMOVE DATABASE Books ALTER DATABASE Books SET ENABLE_BROKER"},
     });
+}
+
+TEST(StatementBoundary, IsNotANameThatCanAlsoBeginAStatement) {
+    for (std::string const name : {"Send", "Get", "Move", "Enable", "Disable"})
+        EXPECT_EQ(verdicts_after("IF dbo." + name + "(1) = 1 DROP ROUTE Out"), "++?") << name;
+    for (std::string const statement : {"SEND ON CONVERSATION @h", "GET CONVERSATION GROUP @g FROM Q",
+                                        "MOVE CONVERSATION @h TO @g", "DISABLE TRIGGER T ON DATABASE"})
+        EXPECT_EQ(verdicts_after("IF dbo.F(1) = 1 " + statement + " DROP ROUTE Out"), "++-") << statement;
+}
+
+TEST(StatementBoundary, FollowsAPermissionWithoutAGrantee) {
+    EXPECT_EQ(verdicts_after("ALTER AVAILABILITY GROUP G GRANT CREATE ANY DATABASE DROP ROUTE Out"), "++-");
+    EXPECT_EQ(verdicts_after("GRANT CREATE ANY DATABASE, CREATE ENDPOINT TO Ann"), "+++");
+}
+
+TEST(MissingGo, IsReportedForABrokerStatementAfterTheClosingEnd) {
+    auto const warns = [](std::string const& body) {
+        auto const script = "CREATE PROC P AS " + body;
+        EXPECT_EQ(verdicts_after(script), "+++") << body;
+        auto const reported = import_of({{"s.sql", working_setup + script}}).reported;
+        return std::any_of(reported.begin(), reported.end(), [](auto const& one) {
+            return one.severity == Severity::warning && one.message.find("add GO") != std::string::npos;
+        });
+    };
+    EXPECT_TRUE(warns("BEGIN SELECT CASE WHEN 1 = 1 THEN 1 END END DROP ROUTE Out"));
+    EXPECT_TRUE(warns("BEGIN END CONVERSATION @h END; ALTER DATABASE Store SET DISABLE_BROKER"));
+    EXPECT_FALSE(warns("BEGIN DROP ROUTE Out END GRANT EXECUTE ON P TO Ann"));
+    EXPECT_FALSE(warns("BEGIN TRY PRINT 1 END TRY BEGIN CATCH DROP ROUTE Out END CATCH"));
+}
+
+TEST(XactAbort, PutsTheRestOfTheBatchInDoubtAfterAnError) {
+    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON DROP SERVICE Gone DROP ROUTE Out"), "++?");
+    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON DROP SERVICE Gone\nGO\nDROP ROUTE Out"), "++-");
+    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON DROP ROUTE Out"), "++-");
+    EXPECT_EQ(verdicts_after("DROP SERVICE Gone DROP ROUTE Out"), "++-");
+}
+
+TEST(ImplicitTransactions, OpenAnotherTransactionAfterACommit) {
+    std::string const first = "SET IMPLICIT_TRANSACTIONS ON CREATE QUEUE Spare COMMIT ";
+    EXPECT_EQ(verdicts_after(first + "DROP ROUTE Out"), "++?");
+    EXPECT_EQ(verdicts_after(first + "DROP ROUTE Out COMMIT"), "++-");
+    EXPECT_EQ(verdicts_after(first + "SET IMPLICIT_TRANSACTIONS OFF DROP ROUTE Out"), "++-");
 }
 
 }  // namespace

@@ -146,12 +146,13 @@ TEST(ExportOrder, AnOlderExportDoesNotOverwriteASavedImport) {
     EXPECT_THAT(remarks_on(files), HasSubstr("depot-9.json: this export is skipped"));
 }
 
-TEST(ExportOrder, AnOlderExportCompletesAPartialSavedImportWithAWarning) {
-    std::vector<Source> const files = {saved({shop_at(14).routes_to("").waiting(600, 3)}),
-                                       shop_at(9).complete().waiting(500, 3)};
-    EXPECT_THAT(waiting_in(files), ElementsAre("600 for 11 h"));
-    EXPECT_THAT(remarks_on(files),
-                HasSubstr("shop-9.json: this export is applied after a newer saved import"));
+TEST(ExportOrder, AnExportIsRefusedIfItWouldOverwriteANewerPartialSavedImport) {
+    auto const partial = saved({shop_at(14).routes_to("").waiting(600, 3)});
+    auto const refused = formats::import({{"", {partial, shop_at(9).complete()}}}, {.now = script_time()});
+    ASSERT_FALSE(refused);
+    EXPECT_THAT(refused.error().message, HasSubstr("shop-9.json is older than a saved import"));
+    EXPECT_THAT(waiting_in({partial, shop_at(9).waiting(500, 3)}), ElementsAre("600 for 11 h"));
+    EXPECT_THAT(waiting_in({partial, shop_at(15).complete()}), ElementsAre());
 }
 
 TEST(ExportOrder, AnErrorNamesTheFileThatHasIt) {

@@ -135,5 +135,13 @@ TEST(QueriedIdentifier, IsAFormerOneAfterNewBroker) {
     EXPECT_TRUE(std::get<sql::CreateRoute>(cause.fix->change).route.address.is_local());
 }
 
+TEST(QueriedIdentifier, IsTheFinalOneInAProcedure) {
+    std::string const dialog =
+        "DECLARE @g char(36) SELECT @g = service_broker_guid FROM sys.databases WHERE name = 'Store'\n"
+        "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock', @g WITH ENCRYPTION = OFF\nGO\n";
+    EXPECT_EQ(after_new_broker("CREATE PROCEDURE Post AS " + dialog), "+");
+    EXPECT_EQ(after_new_broker(dialog), "-");
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::identifiers

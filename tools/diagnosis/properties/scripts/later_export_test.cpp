@@ -143,15 +143,17 @@ TEST(LaterExport, LeavesThePlaceholderOfAnotherSavedImportAlone) {
         {saved({script_with(dialog)}),
          saved({{"depot.sql", setup_of(depot) + use_of(depot, dialog)}}, "depot.json"), export_of({shop()})});
     EXPECT_EQ(import.messages.at(0).message.to_broker_instance, BrokerIdentifier(guid(1)));
-    EXPECT_EQ(import.messages.at(1).message.to_broker_instance, stand_in_identifier(1));
+    EXPECT_EQ(import.messages.at(1).message.to_broker_instance, stand_in_identifier(2));
 }
 
 TEST(LaterExport, RevealsTheIdentifierInTheRoutesOfOtherServers) {
     Source const depot{"depot.sql",
                        fmt::format(":connect depot\nUSE Parts CREATE ROUTE Out WITH SERVICE_NAME = 'Stock', "
                                    "BROKER_INSTANCE = '{}', ADDRESS = 'TCP://shop:4022'",
-                                   stand_in_identifier(1).text())};
-    EXPECT_FALSE(has_stand_in_identifier(saved({script_with(dialog), depot, export_of({shop()})}).text));
+                                   guid(9))};
+    auto both = saved({script_with(dialog), depot});
+    both.text.replace(both.text.find(guid(9)), guid(9).size(), stand_in_identifier(1).text());
+    EXPECT_FALSE(has_stand_in_identifier(saved({both, export_of({shop()})}).text));
 }
 
 }  // namespace

@@ -99,5 +99,23 @@ TEST(Liquibase, APropertyIsAnUnknownValue) {
     EXPECT_EQ(verdicts_after("IF '${x}' = 'lab' DROP ROUTE Out"), "+++");
 }
 
+TEST(Liquibase, AChangesetForAnotherDbmsIsInDoubt) {
+    for (std::string const list : {"oracle", "h2,postgresql", "!mssql", "none"})
+        expect_verdicts("++?", "dbms:" + list + "\nDROP ROUTE Out", "dbms");
+    for (std::string const list : {"mssql", "oracle,MSSQL", "!h2,!db2", "all"})
+        expect_verdicts("++-", "dbms:" + list + "\nDROP ROUTE Out");
+}
+
+TEST(Liquibase, ACommentMayFollowASlash) {
+    expect_verdicts("++?", "\nCREATE PROC P AS SELECT 1\n/ -- done\nDROP ROUTE Out");
+    expect_verdicts("+++", "\nCREATE PROC P AS SELECT 1\n/ 2\nDROP ROUTE Out");
+}
+
+TEST(Liquibase, EachProcedureOfAChangesetCanBeCalled) {
+    std::string const two = "\nCREATE PROC P AS SELECT 1;\nCREATE PROC Q AS BEGIN DROP ROUTE Out; END;\n";
+    expect_verdicts("++?", two + "--changeset ann:2\nEXEC Q");
+    expect_verdicts("+++", two + "--changeset ann:2\nEXEC P");
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::changelogs

@@ -1,9 +1,9 @@
-// A script needs a placeholder, and a JSON input already has some.
+// Placeholders for broker identifiers, beside saved imports, literals and exports.
 #include <gtest/gtest.h>
 #include <string>
 #include <vector>
 
-#include "diagnosis/properties/scripts/verdicts.hpp"
+#include "diagnosis/properties/scripts/export_testing.hpp"
 #include "model/stand_in.hpp"
 
 namespace ssbroute::scripts::saved_placeholders {
@@ -18,8 +18,16 @@ Source store_script(std::string const& after = "") {
     return {"store.sql", working_setup + dialog_to_own_database("Till", "Stock") + after};
 }
 
+Source kiosk_script(std::string const& target) {
+    return {"kiosk.sql", R"sql(:connect kiosk
+CREATE ENDPOINT Gate STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER
+CREATE DATABASE Booth USE Booth CREATE QUEUE Inbox CREATE SERVICE Kiosk ON QUEUE Inbox ([DEFAULT])
+CREATE ROUTE Out WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://store:4022'
+)sql" + dialog_to_own_database("Kiosk", target)};
+}
+
 Source saved(Source const& script) {
-    return {"saved.json", formats::write_import(import_of({script})).dump()};
+    return {script.name + ".json", formats::write_import(import_of({script})).dump()};
 }
 
 TEST(SavedPlaceholder, IsNotGivenToAnotherDatabaseOfItsServer) {
@@ -33,11 +41,7 @@ TEST(SavedPlaceholder, IsNotGivenToAnotherDatabaseOfItsServer) {
 TEST(SavedPlaceholder, IsNotGivenToAnotherServerInEitherOrder) {
     auto const store =
         store_script("CREATE ROUTE ToKiosk WITH SERVICE_NAME = 'Kiosk', ADDRESS = 'TCP://kiosk:4022'");
-    Source const kiosk{"kiosk.sql", R"sql(:connect kiosk
-CREATE ENDPOINT Gate STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER
-CREATE DATABASE Booth USE Booth CREATE QUEUE Inbox CREATE SERVICE Kiosk ON QUEUE Inbox
-CREATE ROUTE Out WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://store:4022'
-)sql" + dialog_to_own_database("Kiosk", "Stock")};
+    auto const kiosk = kiosk_script("Stock");
     EXPECT_EQ(verdicts_of({store, kiosk}), "++++-");
     EXPECT_EQ(verdicts_of({saved(store), kiosk}), "++++-");
     EXPECT_EQ(verdicts_of({kiosk, saved(store)}), "-++++");
@@ -56,6 +60,56 @@ TEST(SavedPlaceholder, KeepsItsNumberAndIsReservedWhereverItAppears) {
     EXPECT_EQ(import.messages.at(0).message.to_broker_instance, stand_in_identifier(4));
     EXPECT_EQ(import.messages.at(1).message.to_broker_instance, stand_in_identifier(3));
     EXPECT_EQ(import_of({script}).messages.at(0).message.to_broker_instance, stand_in_identifier(1));
+}
+
+TEST(SavedPlaceholder, IsRenumberedIfAnotherSavedImportHasIt) {
+    auto const store =
+        store_script("CREATE ROUTE ToKiosk WITH SERVICE_NAME = 'Kiosk', ADDRESS = 'TCP://kiosk:4022'");
+    EXPECT_EQ(verdicts_of({saved(store), saved(kiosk_script("Stock"))}), "++++-");
+    EXPECT_EQ(verdicts_of({saved(store), saved(kiosk_script("Kiosk"))}), "+++++");
+}
+
+TEST(Placeholder, IsNeverAnIdentifierThatTheInputGives) {
+    auto const literal = "'" + stand_in_identifier(1).text() + "'";
+    auto const dialog = "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock', " + literal;
+    auto const import = import_of({store_script(dialog)});
+    EXPECT_NE(import.messages.at(3).message.to_broker_instance, stand_in_identifier(1));
+    EXPECT_EQ(verdicts_of({store_script("INSERT T VALUES (" + literal + ")")}), "++++");
+}
+
+constexpr auto guid = "6f9619ff-8b86-d011-b42d-00c04fc964ff";
+
+TEST(Placeholder, MayEqualAnyIdentifier) {
+    std::string const query =
+        "DECLARE @g char(36) = (SELECT service_broker_guid FROM sys.databases WHERE name = 'Store') ";
+    EXPECT_EQ(verdicts_after(query + "IF @g = '" + guid + "' DROP ROUTE Out"), "++?");
+    EXPECT_EQ(verdicts_after(query + "IF @g LIKE '6%' DROP ROUTE Out"), "++?");
+    EXPECT_EQ(verdicts_after(query + "IF @g = '' DROP ROUTE Out"), "+++");
+    EXPECT_EQ(verdicts_after(query + "IF @g = @g DROP ROUTE Out"), "++-");
+}
+
+Source exported(int hour, std::string const& identifier) {
+    auto shop = shop_at(hour).complete();
+    shop.views["sys.databases"].back()["service_broker_guid"] = identifier;
+    return shop;
+}
+
+Source sales_script(std::string const& after = "") {
+    return {"sales.sql", ":connect shop\nUSE Sales " + dialog_to_own_database("Orders", "Orders") + after};
+}
+
+TEST(Placeholder, IsInDoubtIfTheIdentifierMayHaveChangedBeforeTheExport) {
+    std::string const renewal = "ALTER DATABASE Sales SET NEW_BROKER";
+    EXPECT_EQ(verdicts_of({sales_script(), exported(9, guid)}), "+");
+    EXPECT_EQ(verdicts_of({sales_script("IF EXISTS (SELECT * FROM T) " + renewal), exported(9, guid)}), "?");
+    EXPECT_EQ(verdicts_of({sales_script(renewal), exported(9, guid)}), "-");
+}
+
+TEST(Placeholder, IsInDoubtIfTwoExportsGiveDifferentIdentifiers) {
+    EXPECT_EQ(verdicts_of({sales_script(), exported(9, guid), exported(14, guid)}), "+");
+    EXPECT_EQ(verdicts_of(
+                  {sales_script(), exported(9, "7a9619ff-8b86-d011-b42d-00c04fc964ff"), exported(14, guid)}),
+              "?");
 }
 
 }  // namespace

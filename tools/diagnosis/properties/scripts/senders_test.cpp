@@ -1,4 +1,4 @@
-// Several statements of a script send equal messages, and some of them are removed later.
+// Which of the statements that send messages remain, and whether they certainly send one.
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -54,12 +54,62 @@ TEST(EqualMessages, PointToTheFirstDialogThatRemains) {
     EXPECT_THAT(remaining(three, "DROP PROCEDURE A, B"), ElementsAre("7 "));
 }
 
-// A teardown is skipped, so its procedure remains. Any other closing DROP is applied.
-TEST(EqualMessages, HaveATeardownOnlyIfTheScriptDropsTheirFirstSender) {
+// A teardown is skipped, so its procedures remain. Any other closing DROP is applied.
+TEST(EqualMessages, HaveATeardownOnlyIfTheScriptDropsAllOfTheirSenders) {
     std::string const body = " AS BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock'\nGO\n";
     auto const two = "GO\nCREATE PROCEDURE A" + body + "CREATE PROCEDURE B" + body;
-    EXPECT_THAT(remaining(two + "DROP PROCEDURE A", "DROP PROCEDURE B"), ElementsAre("3 "));
-    EXPECT_THAT(remaining(two + "DROP PROCEDURE B", "DROP PROCEDURE A"), IsEmpty());
+    EXPECT_THAT(remaining(two + "DROP PROCEDURE A"), ElementsAre("5 "));
+    EXPECT_THAT(remaining(two + "DROP PROCEDURE B"), ElementsAre("3 "));
+    EXPECT_THAT(remaining(two + "DROP PROCEDURE B, A"), ElementsAre("3 "));
+}
+
+// The verdicts of the dialogs that follow the working setup.
+std::string added(std::string const& script) { return verdicts_after(script).substr(3); }
+
+// Till has no contract, so it rejects every message.
+constexpr auto to_till = "BEGIN DIALOG @t FROM SERVICE Stock TO SERVICE 'Till' WITH ENCRYPTION = OFF\n";
+std::string const timer = "BEGIN CONVERSATION TIMER (@t) TIMEOUT = 60\n";
+
+TEST(Timer, MakesAFaultUncertainAndGetsNoFix) {
+    EXPECT_EQ(added(to_till + timer), "?");
+    EXPECT_EQ(added(to_till + timer + "SEND ON CONVERSATION @other"), "?");
+    auto const found = diagnosis_of({{"s.sql", working_setup + (to_till + timer)}});
+    for (auto const& one : found.answers.at(3).diagnostics) EXPECT_FALSE(one.fix) << one.message;
+    auto const saved = formats::write_import(import_of({{"s.sql", working_setup + (to_till + timer)}}));
+    EXPECT_EQ(verdicts_of({{"saved.json", saved.dump()}}), "+++?");
+}
+
+TEST(Timer, ChangesNothingIfThePathIsSoundOrAMessageIsSent) {
+    EXPECT_EQ(added("BEGIN DIALOG @t FROM SERVICE Stock TO SERVICE 'Stock' WITH ENCRYPTION = OFF\n" + timer),
+              "+");
+    EXPECT_EQ(added(to_till), "-");
+    EXPECT_EQ(added(to_till + timer + "SEND ON CONVERSATION @T"), "-");
+    EXPECT_EQ(added(to_till + timer + "SEND ON CONVERSATION (@other, @t)"), "-");
+    EXPECT_EQ(added(to_till + timer + to_till + "SEND ON CONVERSATION @t"), "-");
+}
+
+std::string const watch =
+    "CREATE SERVICE Watch ON QUEUE StockQueue "
+    "([http://schemas.microsoft.com/SQL/Notifications/PostEventNotification])\n";
+
+std::string wake(std::string const& scope, std::string const& service) {
+    return fmt::format(
+        "CREATE EVENT NOTIFICATION Wake ON {} FOR QUEUE_ACTIVATION TO SERVICE '{}', 'current database'\n",
+        scope, service);
+}
+
+TEST(EventNotification, IsKeptBesideOneWithItsNameOnAnotherQueue) {
+    auto const both = watch + wake("QUEUE TillQueue", "watch") + wake("QUEUE StockQueue", "Watch");
+    EXPECT_EQ(added(both), "-+");
+    EXPECT_EQ(added(both + "DROP EVENT NOTIFICATION Wake ON QUEUE dbo.TillQueue"), "+");
+}
+
+TEST(EventNotification, MayRemainIfItIsCreatedAgainWithoutADrop) {
+    auto const first = watch + "CREATE QUEUE Spare " + wake("QUEUE Spare", "watch");
+    auto const second = wake("QUEUE Spare", "Watch");
+    EXPECT_EQ(added(first + second), "?+");
+    EXPECT_EQ(added(first + "DROP EVENT NOTIFICATION Wake ON QUEUE Spare " + second), "+");
+    EXPECT_EQ(added(first + "DROP QUEUE Spare CREATE QUEUE Spare " + second), "+");
 }
 
 }  // namespace

@@ -12,7 +12,6 @@
 namespace ssbroute::scripts::values {
 namespace {
 
-using testing::HasSubstr;
 using testing::Not;
 
 constexpr auto shop_guid = "6f9619ff-8b86-d011-b42d-00c04fc964ff";
@@ -73,7 +72,7 @@ TEST(TextLength, TruncatesInEachKindOfAssignment) {
     EXPECT_EQ(value_after("DECLARE @v nvarchar(5) = N'Orders'"), "Order");
     EXPECT_EQ(value_after("DECLARE @a int, @V AS [VARCHAR] ( 3 ) /* short */ SET @v = 'Orders'"), "Ord");
     EXPECT_EQ(value_after("DECLARE @v char(4) SELECT @v = 'Orders'"), "Orde");
-    EXPECT_EQ(value_after("DECLARE @v nchar(4) = 'Ord' SET @v += 'ers'"), "Orde");
+    EXPECT_EQ(value_after("DECLARE @v nvarchar(4) = 'Ord' SET @v += 'ers'"), "Orde");
     EXPECT_EQ(value_after("DECLARE @v char(2) = 'Or' SELECT @v = 'Orders' FROM T"), "Or");
     EXPECT_EQ(
         value_after("DECLARE @v char(2) = 'Or' DECLARE c CURSOR FOR SELECT 'Orders' FROM T FETCH c INTO @v"),
@@ -116,34 +115,55 @@ TEST(TextLength, CountsUtf16UnitsAndSplitsNoCharacter) {
     EXPECT_EQ(value_after("DECLARE @v nvarchar(2) = N'a\U0001F600b'"), "a");
 }
 
-TEST(TextLength, DoesNotPadOrApplyToOtherTypes) {
-    for (std::string const type : {"char(20)", "nvarchar(6)", "varchar(max)", "char varying(3)",
-                                   "char varying", "dbo.Name", "varbinary(2)"})
-        EXPECT_EQ(value_after("DECLARE @v " + type + " = 'Orders'"), "Orders") << type;
-    EXPECT_EQ(value_after("DECLARE @port varchar(2) = 4022 DECLARE @v sysname = 'p' + @port"), "p4022");
-    EXPECT_EQ(value_of("CAST(4022 AS varchar(2))"), "4022");
+TEST(TextLength, PadsOnlyFixedLengthTypes) {
+    EXPECT_EQ(value_after("DECLARE @a char(4) = 'ab' DECLARE @v sysname = @a + '!'"), "ab  !");
+    EXPECT_EQ(value_of("CAST('ab' AS nchar(3)) + '!'"), "ab !");
+    for (std::string const type : {"nvarchar(9)", "varchar(max)", "char varying(9)"})
+        EXPECT_EQ(value_after("DECLARE @a " + type + " = 'ab' DECLARE @v sysname = @a + '!'"), "ab!") << type;
 }
 
-TEST(TextLength, DoesNotApplyToParametersOrInAnotherBatch) {
-    EXPECT_EQ(value_after("CREATE PROCEDURE P @v char(2) AS SET @v = 'Orders'"), "Orders");
+TEST(TextLength, MakesANumberThatDoesNotFitUnknown) {
+    EXPECT_EQ(value_of("CAST(4022 AS varchar(4))"), "4022");
+    EXPECT_EQ(value_of("CAST(4022 AS varchar(2))"), "unknown");
+}
+
+TEST(TextLength, AppliesToParametersButNotInAnotherBatch) {
     EXPECT_EQ(value_after("DECLARE @v char(2)\nGO\nDECLARE @v sysname = 'Orders'"), "Orders");
-    auto const imported = import_of(
-        {{"s.sql",
-          "DECLARE @v char(2) EXEC sp_executesql N'BEGIN DIALOG @h FROM SERVICE Till TO SERVICE @v', "
-          "N'@v sysname', @v = 'Orders'"}});
-    EXPECT_EQ(imported.messages.at(0).message.to_service_name.text(), "Orders");
+    auto const passed_as = [](std::string const& type) {
+        return verdicts_after(
+            "EXEC sp_executesql N'BEGIN DIALOG @h FROM SERVICE Stock TO SERVICE @v WITH ENCRYPTION = OFF', "
+            "N'@v " +
+            type + "', @v = 'Stock'");
+    };
+    EXPECT_EQ(passed_as("varchar(5)"), "++++");
+    EXPECT_EQ(passed_as("varchar(4)"), "+++-");
+    auto const called_with = [](std::string const& type) {
+        return verdicts_after("CREATE PROC P @v " + type +
+                              " AS IF @v = 'ab' DROP ROUTE Out\nGO\nEXEC P 'abc'");
+    };
+    EXPECT_EQ(called_with("varchar(3)"), "+++");
+    EXPECT_EQ(called_with("varchar(2)"), "++?");
 }
 
-TEST(TextLength, DoesNotApplyToTextWithAStandIn) {
-    EXPECT_EQ(value_after("DECLARE @v varchar(6) = 'In' + DB_NAME()"), "In(unnamed)");
+TEST(TextLength, OfIsNullIsThatOfItsFirstArgument) {
+    EXPECT_EQ(value_after("DECLARE @a varchar(3) DECLARE @v sysname = ISNULL(@a, 'Orders')"), "Ord");
+    EXPECT_EQ(value_after("DECLARE @a varchar(3) DECLARE @v sysname = COALESCE(@a, 'Orders')"), "Orders");
+}
+
+TEST(TextLength, OfALongSumIsKnownOnlyWithAMaxOperand) {
+    auto const shortened = [](std::string const& first) {
+        return value_of("REPLACE(" + first + " + " + literal(4000) + " + 'a', 'x', '')");
+    };
+    EXPECT_EQ(shortened(literal(4000)), "unknown");
+    EXPECT_EQ(shortened("CAST(" + literal(4000) + " AS varchar(max))"), "a");
+}
+
+TEST(TextLength, MakesTextWithAStandInUnknownIfItMayBeCut) {
+    EXPECT_EQ(value_after("DECLARE @v varchar(6) = 'In' + DB_NAME()"), "unknown");
     EXPECT_EQ(value_after("USE Shop DECLARE @v varchar(5) = 'In' + DB_NAME()"), "InSho");
-    EXPECT_EQ(value_of("CAST((SELECT name FROM sys.service_broker_endpoints) AS varchar(9))"),
-              "(the Service Broker endpoint)");
-    EXPECT_EQ(
-        value_of(
-            "CAST('a' + (SELECT service_broker_guid FROM sys.databases WHERE name = 'Shop') AS varchar(9))")
-            .size(),
-        37U);
+    std::string const query = "CAST((SELECT service_broker_guid FROM sys.databases WHERE name = 'Shop') AS ";
+    EXPECT_EQ(value_of(query + "varchar)"), "unknown");
+    EXPECT_EQ(value_of(query + "varchar(36))").size(), 36U);
     EXPECT_EQ(
         queried("SELECT @v = CONVERT(char(8), service_broker_guid) FROM sys.databases WHERE name = 'Shop'"),
         "6f9619ff");
@@ -152,6 +172,47 @@ TEST(TextLength, DoesNotApplyToTextWithAStandIn) {
 
 TEST(TextLength, LeavesPartlyKnownDynamicSqlItsDoubts) {
     EXPECT_EQ(verdicts_after("DECLARE @s varchar(5) = 'DROP ROUTE ' + @@SERVERNAME EXEC (@s)"), "???");
+}
+
+TEST(VariableInAProcedure, IsKnownOnlyIfNothingElseAssignsIt) {
+    EXPECT_EQ(value_after("CREATE PROC P AS DECLARE @v sysname SET @v = 'Orders'"), "Orders");
+    EXPECT_EQ(value_after("CREATE PROC P @v sysname AS IF @v IS NULL SET @v = 'Orders'"), "unknown");
+    for (std::string const statement :
+         {"RECEIVE TOP (1) @v = service_name FROM Q",
+          "WAITFOR (RECEIVE @h = conversation_handle, @v = service_name FROM Q)",
+          "UPDATE T SET a = 1, @v = b", "EXEC Q @v OUTPUT", "FETCH NEXT FROM c INTO @v"})
+        EXPECT_EQ(value_after("CREATE PROC P AS DECLARE @v sysname = 'Orders' " + statement), "unknown")
+            << statement;
+}
+
+TEST(SqlcmdVariable, IsUnknownWhereSqlcmdWouldSendAnotherValue) {
+    std::string const first = ":setvar A Orders\n";
+    EXPECT_EQ(value_after(first + ":setvar B $(A)\nDECLARE @v sysname = '$(B)'"), "unknown");
+    EXPECT_EQ(value_after(first + "DECLARE @v sysname = '$(A)'\n:setvar A Bills"), "unknown");
+    EXPECT_EQ(value_after(first + "PRINT '$(A)'\n:setvar A Bills\nDECLARE @v sysname = '$(A)'"), "Bills");
+    EXPECT_EQ(value_after(first + "DECLARE @v sysname = '$(A)'\n:setvar A Orders"), "Orders");
+}
+
+// Shop has one route, whose service name is NULL.
+std::string holds(std::string const& condition, std::string const& before = "") {
+    return value_after(in_shop + before + " DECLARE @v sysname = 'no' IF " + condition + " SET @v = 'yes'");
+}
+
+TEST(Null, InAColumnMakesNotInAndCountUnknown) {
+    EXPECT_EQ(holds("'A' NOT IN (SELECT remote_service_name FROM sys.routes)"), "unknown");
+    EXPECT_EQ(holds("NOT ('A' IN (SELECT remote_service_name FROM sys.routes))"), "unknown");
+    EXPECT_EQ(holds("(SELECT COUNT(remote_service_name) FROM sys.routes) > 0"), "unknown");
+    EXPECT_EQ(holds("'A' IN (SELECT remote_service_name FROM sys.routes)"), "no");
+    EXPECT_EQ(holds("'A' NOT IN (SELECT name FROM sys.routes)"), "yes");
+    EXPECT_EQ(holds("(SELECT COUNT(name) FROM sys.routes) > 0"), "yes");
+}
+
+TEST(Null, IsUnknownInAComparisonOrSumAfterItsOptionIsTurnedOff) {
+    EXPECT_EQ(holds("@a = NULL", "DECLARE @a int SET ANSI_NULLS ON"), "no");
+    EXPECT_EQ(holds("@a = NULL", "DECLARE @a int SET ANSI_NULLS OFF"), "unknown");
+    EXPECT_EQ(holds("@a = NULL", "DECLARE @a int SET ANSI_PADDING, ANSI_NULLS OFF"), "unknown");
+    EXPECT_EQ(holds("@a = 1", "DECLARE @a int = 1 SET ANSI_NULLS OFF"), "yes");
+    EXPECT_EQ(value_after("SET CONCAT_NULL_YIELDS_NULL OFF DECLARE @v sysname = 'a' + NULL"), "unknown");
 }
 
 // Shop has no route named Direct.
@@ -217,8 +278,8 @@ TEST(QuoteName, IsNotNullIfItsArgumentsAreNotFullyKnown) {
     EXPECT_EQ(value_of("QUOTENAME('a', @quote)"), "unknown");
     EXPECT_EQ(value_of("QUOTENAME('a', '')"), "unknown");
     EXPECT_EQ(value_of("QUOTENAME(@name + " + literal(129) + ")"), "unknown");
-    EXPECT_THAT(value_after("DECLARE @v nvarchar(max) = QUOTENAME(DB_NAME() + " + literal(125) + ")"),
-                HasSubstr("[(unnamed)x"));
+    EXPECT_EQ(value_after("DECLARE @v nvarchar(max) = QUOTENAME(DB_NAME() + " + literal(125) + ")"),
+              "unknown");
 }
 
 bool reaches_limit(std::string const& script) {
@@ -235,10 +296,8 @@ std::string quoting(std::string expression, int calls) {
 }
 
 TEST(EvaluationLimit, StopsNestedQuoteName) {
-    for (std::string const text : {"']' + @unknown", "DB_NAME()"}) {
-        EXPECT_TRUE(reaches_limit(quoting(text, 40))) << text;
-        EXPECT_FALSE(reaches_limit(quoting(text, 10))) << text;
-    }
+    EXPECT_TRUE(reaches_limit(quoting("']' + @unknown", 40)));
+    EXPECT_FALSE(reaches_limit(quoting("']' + @unknown", 10)));
 }
 
 // Makes @long 2^doublings times as long.

@@ -1,0 +1,69 @@
+// Scripts that end by removing things: a demo's teardown is skipped, and any other cleanup is applied.
+#include <gtest/gtest.h>
+#include <string>
+
+#include "diagnosis/properties/scripts/verdicts.hpp"
+
+namespace ssbroute::scripts::teardown {
+namespace {
+
+std::string const setup =
+    "CREATE DATABASE Shop USE Shop CREATE QUEUE Q\n"
+    "CREATE SERVICE Till ON QUEUE Q CREATE SERVICE Stock ON QUEUE Q ([DEFAULT])\nGO\n";
+std::string const dialog = "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock' WITH ENCRYPTION = OFF\nGO\n";
+std::string const drop_services = "DROP SERVICE Till DROP SERVICE Stock DROP QUEUE Q";
+
+std::string procedure(std::string const& name) { return "CREATE PROCEDURE " + name + " AS " + dialog; }
+
+std::string demo(std::string const& script) { return verdicts_of({{"demo.sql", setup + script}}); }
+
+TEST(Teardown, IsSkippedIfNoDialogCouldBeginAfterIt) {
+    EXPECT_EQ(demo(dialog + "USE master DROP DATABASE Shop"), "+");
+    EXPECT_EQ(demo(dialog + drop_services), "+");
+    EXPECT_EQ(demo(procedure("A") + "DROP PROCEDURE A " + drop_services), "+");
+}
+
+TEST(Teardown, DoesNotHideAnEarlierFault) {
+    EXPECT_EQ(demo("DROP ROUTE AutoCreatedLocal " + dialog + drop_services), "-");
+}
+
+TEST(Cleanup, IsAppliedIfADialogCouldBeginAfterIt) {
+    EXPECT_EQ(demo(dialog + "DROP SERVICE Stock"), "-");
+    EXPECT_EQ(demo(procedure("A") + drop_services), "-");
+    EXPECT_EQ(demo(procedure("A") + procedure("B") + "DROP PROCEDURE A DROP ROUTE AutoCreatedLocal"), "-");
+}
+
+TEST(Teardown, MayTestForExistenceOrBeOptionalAsAWhole) {
+    EXPECT_EQ(demo(procedure("A") + "IF OBJECT_ID('A') IS NOT NULL DROP PROCEDURE A " + drop_services), "+");
+    EXPECT_EQ(demo(procedure("A") + "IF @done = 1 BEGIN DROP PROCEDURE A DROP SERVICE Stock END"), "+");
+    EXPECT_EQ(demo(procedure("A") + "IF 1 = 0 DROP PROCEDURE A DROP SERVICE Stock"), "-");
+    EXPECT_EQ(demo(procedure("A") + "DROP SERVICE Stock USE master IF @done = 1 DROP DATABASE Shop"), "?");
+}
+
+TEST(Cleanup, LeavesOutAnEarlierDialogWhoseSenderItDrops) {
+    EXPECT_EQ(demo(dialog + "DROP SERVICE Till"), "");
+    EXPECT_EQ(demo("DROP SERVICE Till " + dialog), "-");
+}
+
+TEST(Teardown, PutsInDoubtWhatItsScriptDidNotCreate) {
+    auto const migration = [](std::string const& more) {
+        return verdicts_of({{"1.sql", setup + procedure("A")},
+                            {"2.sql", "USE Shop\nGO\n" + procedure("B") + "DROP PROCEDURE B " + more}});
+    };
+    EXPECT_EQ(migration(""), "+");
+    EXPECT_EQ(migration("DROP SERVICE Stock"), "?");
+}
+
+TEST(Teardown, PutsInDoubtWhatALaterFileNeeds) {
+    auto const followed_by = [](std::string const& later) {
+        return verdicts_of({{"1.sql", setup + dialog + drop_services}, {"2.sql", later}});
+    };
+    EXPECT_EQ(followed_by("USE Shop\nGO\n" + procedure("A")), "?");
+    EXPECT_EQ(
+        followed_by("CREATE DATABASE Lab USE Lab CREATE QUEUE Q CREATE SERVICE Ping ON QUEUE Q ([DEFAULT])\n"
+                    "BEGIN DIALOG @h FROM SERVICE Ping TO SERVICE 'Ping' WITH ENCRYPTION = OFF"),
+        "++");
+}
+
+}  // namespace
+}  // namespace ssbroute::scripts::teardown
