@@ -349,10 +349,10 @@ std::vector<Mistake> other_mistakes() {
         in_scenario(
             "ignores pending requests", [](auto& parts) { return assign(parts.pending_route_requests, {}); },
             Symptom{Rule::match_4, "no route request were ever pending"}),
-        in_scenario("never requests a route",
-                    [](auto& parts) {
-                        return assign(parts.pending_route_requests, {parts.message.to_service_name});
-                    }),
+        in_scenario(
+            "never requests a route",
+            [](auto& parts) { return assign(parts.pending_route_requests, {parts.message.to_service_name}); },
+            Symptom{Rule::match_4, "there were no dynamic routing"}),
         in_scenario("ignores the conversation's identifier",
                     [](auto& parts) { return assign(parts.message.to_broker_instance, std::nullopt); }),
         in_scenario(

@@ -188,10 +188,3 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     [[ $stderr == "ssbroute: "*"Too many open files; lower --jobs"* ]]
     shows_not crash
 }
-
-@test "a failed handshake suggests quotes if the command was split into several implementations" {
-    run -2 conform --transcribed --impl false adapter.js
-    shows "quote it: --impl 'false adapter.js'"
-    run -2 conform --transcribed --impl 'false adapter.js' --impl "$drops"
-    shows_not quote
-}

@@ -1,13 +1,10 @@
 // Reports a run of ssbroute conform that stops without results.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <string>
 #include <utility>
 
 #include "cli/commands/conform.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
-#include "cli/text/shell_word.hpp"
 #include "formats/json/json_text.hpp"
 
 namespace ssbroute::cli {
@@ -19,11 +16,6 @@ ExitStatus Conform::stop(Error const& error) const {
 
 ExitStatus Conform::stop(std::string const& implementation, conformance::Fault const& fault) const {
     complain_of(implementation, fault);
-    if (implementations_.size() > 1 && implementations_.front().find(' ') == std::string::npos)
-        complain({"note",
-                  "each value after --impl is a separate implementation; if they are one command, quote it: "
-                  "--impl " +
-                      shell_word(fmt::format("{}", fmt::join(implementations_, " ")))});
     auto reason = "the implementation " + fault.why;
     if (!fault.error_tail.empty()) reason += "\n    end of standard error: " + fault.error_tail;
     return reports_.write_stopped(stopped_report("handshake", std::move(reason), implementation));
