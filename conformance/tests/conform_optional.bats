@@ -40,7 +40,7 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
 @test "an optional case does not count for --max-failures, and can be unsupported" {
     run -0 values --max-failures 1 --impl "$(other strict)"
     local only=(--errors --filter errors/second-of-60 --filter errors/no-msdb
-        --impl "$router | sed -u '/:60/s/\"error\"/\"unsupported\"/'")
+        --impl "$router | sed -u '/no such time/s/\"error\"/\"unsupported\"/'")
     run -0 conform "${only[@]}"
     shows '1 conforms, 1 unsupported'
     run -1 conform "${only[@]}" --optional
