@@ -1,4 +1,5 @@
 // spec/readings.md, "Readings over time". Each property draws one of the two answers and asserts its effect.
+#include <algorithm>
 #include <cstdint>
 #include <gtest/gtest.h>
 #include <string>
@@ -143,7 +144,13 @@ PROPERTY(AtTheForwardLimitAMessageIsDiscardedOrKeepsLooping, "forward-limit, LOO
     parts.parameters.forward_limit = static_cast<std::uint32_t>(1 + dice.below(3));
     parts.events = {{parts.start, SendMessage{"m"}}};
     auto const history = drawn_from(built(parts), 1, answering(reading));
-    REQUIRE_EQ(times_of(history, "m", ObservationKind::forward).size(), parts.parameters.forward_limit);
+    std::size_t forwarders = 0;
+    for (auto const& one : parts.instances)
+        if (one.instance.message_forwarding() == MessageForwarding::enabled) ++forwarders;
+    // A loop is certain only after a forward for each forwarder.
+    std::size_t const limit = parts.parameters.forward_limit;
+    REQUIRE_EQ(times_of(history, "m", ObservationKind::forward).size(),
+               reading == ForwardLimit::discards ? limit : std::max(limit, forwarders));
     REQUIRE_EQ(entry(history.back().kind).word, reading == ForwardLimit::discards ? "discard" : "go-round");
 }
 

@@ -133,20 +133,6 @@ TEST(HistoriesTest, AsManyStatesAsTheBoundAreNotTooMany) {
     EXPECT_EQ(explore(two_targets(3), {}, {.states = states - 1}).end, Histories::End::too_many_states);
 }
 
-TEST(HistoriesTest, RefusesADecisionWithMoreWaysThanTheOracleExplores) {
-    auto const mirrored_pairs = [](int count) {
-        std::vector<Route> routes;
-        for (int i = 0; i < 2 * count; ++i)
-            routes.push_back(route("R" + std::to_string(i))
-                                 .to("OrderParts")
-                                 .at("TCP://principal:" + std::to_string(1 + i / 2))
-                                 .mirrored_at("TCP://mirror:" + std::to_string(1 + i)));
-        return explore(messages_by(std::move(routes), 1), {});
-    };
-    EXPECT_THAT(mirrored_pairs(3).histories, SizeIs(6));
-    EXPECT_EQ(mirrored_pairs(40).end, Histories::End::too_many_ways);
-}
-
 // The last step of a message that passes three forwarders with a forward limit of 1, and then goes to `last`.
 ObservationKind end_of_chain(std::string const& last, ForwardLimit reading) {
     auto const toward = [](std::string const& name) -> std::vector<Route> {

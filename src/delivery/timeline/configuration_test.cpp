@@ -83,7 +83,10 @@ TEST(ConfigurationTest, AMirrorDisablesOnlyItsMirroredDatabases) {
 }
 
 TEST(ConfigurationTest, MovingADatabaseDoesNotAffectTheOthers) {
-    std::vector const setups = {instance("a", {database("First"), database("Second"), database("Third")}),
+    auto const host = [](std::string const& name) -> Database {
+        return database(name).offering({"OrderParts"});
+    };
+    std::vector const setups = {instance("a", {host("First"), host("Second"), host("Third")}),
                                 instance("b", {})};
     DatabaseMoved const moved{{0, "Second"}, 1};
     EXPECT_THAT(databases(instance_after(moved, setups, 0)), ElementsAre("First", "Third", "msdb"));

@@ -177,6 +177,24 @@ SQL
     [[ $stderr == "ssbroute: there are more than the 1 histories shown"* ]]
 }
 
+# bats test_tags=diagnosis,long
+@test "a decision with too many ways is refused" {
+    local routes='' number
+    for number in {1..80}; do
+        routes+="{\"name\": \"R$number\", \"address\": \"TCP://p$((number / 2)):1\", \"mirror_address\": \"TCP://m$number:1\"},"
+    done
+    timeline "$send" | sed "s|{\"name\": \"ToMiddle\", \"remote_service_name\": \"OrderParts\",|$routes {\"name\": \"Last\",|" >timeline.json
+    run -2 ssbroute trace-route --reading identical-routes=one-representative timeline.json
+    contains 'more than 1000000 ways'
+    run -2 ssbroute simulate --all --reading identical-routes=one-representative timeline.json
+    contains 'more than 1000000 ways' --sample
+    printf '{"timeline": %s, "history": []}' "$(<timeline.json)" >recorded.json
+    run -1 ssbroute check-history --level deliveries recorded.json
+    contains inconclusive
+    run -2 ssbroute check-history --level deliveries --reading identical-routes=one-representative recorded.json
+    contains 'cannot tell' 'more than 1000000 ways'
+}
+
 @test "a reading over time and one of a decision can be fixed" {
     timeline "$send" >timeline.json
     run ssbroute simulate --reading forward-limit=only-lifetime --reading forwarding-inactive=delay timeline.json

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "delivery/timeline/path_arbiter.hpp"
+
 namespace ssbroute::delivery {
 namespace {
 
@@ -97,6 +99,7 @@ Expected<RouteTraces> trace_route(Timeline const& timeline, Conversation convers
     if (!probe) return tl::unexpected(std::move(probe.error()));
 
     auto const found = explore(*probe, profile, {}, Statuses::explained);
+    if (found.end == Histories::End::too_many_ways) return tl::unexpected(Error{"", too_many_ways_text()});
     RouteTraces result{{}, found.end};
     for (auto const& history : found.histories)
         result.traces.push_back({leg_of(history, message_id, Part::message),

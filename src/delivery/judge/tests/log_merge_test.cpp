@@ -112,7 +112,7 @@ TEST_F(LogMergeTest, CannotTellPastTheBudget) {
 }
 
 TEST_F(LogMergeTest, SearchesTheOrderOfResentCopiesInALoop) {
-    set_up({route_to("hub")}, {send(0, "m"), end(9)});
+    set_up({route_to("hub")}, {send(0, "m"), send(0, "n"), end(9)});
     parts.parameters.resend_after = {1, 1, 60};
     parts.parameters.forward_limit = 3;
     parts.instances[at_hub] = forwarder("hub", {route_to("spare")});
@@ -120,15 +120,21 @@ TEST_F(LogMergeTest, SearchesTheOrderOfResentCopiesInALoop) {
     History shop;
     History hub;
     History spare;
-    for (Seconds second = 0; second < 3; ++second) {
-        shop.push_back(step(second, "shop", "m", Kind::send, "hub"));
-        hub.insert(hub.end(), 2, step(second, "hub", "m", Kind::forward, "spare"));
-        spare.push_back(step(second, "spare", "m", Kind::forward, "hub"));
-        spare.push_back(step(second, "spare", "m", Kind::discard, "forward count"));
-    }
-    EXPECT_EQ(searched(joined({hub, shop, spare})).verdict, Check::Verdict::permitted);
-    hub.push_back(hub.back());
-    auto const found = searched(joined({hub, shop, spare}), Level::steps, search_budget(0));
+    for (Seconds second = 0; second < 3; ++second)
+        for (auto const* message : {"m", "n"}) {
+            shop.push_back(step(second, "shop", message, Kind::send, "hub"));
+            hub.insert(hub.end(), 2, step(second, "hub", message, Kind::forward, "spare"));
+            spare.push_back(step(second, "spare", message, Kind::forward, "hub"));
+            spare.push_back(step(second, "spare", message, Kind::discard, "forward count"));
+        }
+    for (auto const& correct : {joined({shop, hub, spare}), joined({hub, shop, spare})})
+        EXPECT_EQ(searched(correct).verdict, Check::Verdict::permitted);
+    // Without the second message, every order can be refuted.
+    parts.events.erase(parts.events.begin() + 1);
+    auto logs = joined({hub, shop, spare});
+    std::erase_if(logs, [](Observation const& one) { return one.message == "n"; });
+    logs.push_back(step(2, "hub", "m", Kind::forward, "spare"));
+    auto const found = searched(logs, Level::steps, search_budget(0));
     EXPECT_EQ(found.verdict, Check::Verdict::not_permitted);
     EXPECT_FALSE(found.is_undecided);
 }

@@ -156,22 +156,5 @@ TEST_F(ValidatorTest, ReportsThatTheSendersCopyHasFailedOver) {
                 HasSubstr("at another instance"));
 }
 
-TEST_F(ValidatorTest, CannotTellIfADecisionHasTooManyWays) {
-    auto const judged_with = [&](int pairs) {
-        std::vector<Route> routes;
-        for (int i = 0; i < 2 * pairs; ++i)
-            routes.push_back(route("R" + std::to_string(i))
-                                 .to("OrderParts")
-                                 .at("TCP://principal:" + std::to_string(1 + i / 2))
-                                 .mirrored_at("TCP://mirror:" + std::to_string(1 + i)));
-        set_up(std::move(routes), {send(0, "m")});
-        return judged(direct(0));
-    };
-    EXPECT_FALSE(judged_with(3).is_undecided);
-    auto const found = judged_with(40);
-    EXPECT_TRUE(found.is_undecided);
-    EXPECT_THAT(found.reason, HasSubstr("1000000 ways"));
-}
-
 }  // namespace
 }  // namespace ssbroute::validator_test
