@@ -2,7 +2,14 @@
 if get_option('b_sanitize') == 'none'
     site = meson.project_source_root() / 'build-site'
     pages = meson.project_source_root() / 'build-site-pages/pages'
-    test('site', python, args: [files('check_site.py'), site], protocol: 'tap', suite: 'site', timeout: 120)
+    test(
+        'site',
+        python,
+        args: [files('check_site.py'), site, flat_corpus],
+        protocol: 'tap',
+        suite: 'site',
+        timeout: 120,
+    )
     test(
         'site documents',
         if_present,

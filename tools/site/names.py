@@ -10,8 +10,12 @@ from typing import Callable
 Target = tuple[str, str]
 
 TAG = re.compile(r"(<!--.*?-->|<[^>]+>)", re.S)
-RULE_OR_CASE = re.compile(r"(?<![\w/.#-])(?:[A-Z]+-\d+|[a-z0-9-]+(?:/[a-z0-9-]+)+)(?![\w/-])")
-MESSAGE = re.compile(r"\bmessages? (\d{4,5})\b")
+# One pattern for all names, so that the markup of a new link is never searched.
+NAME = re.compile(
+    r"(?<![\w/.#-])(?P<rule_or_case>[A-Z]+-\d+|[a-z0-9-]+(?:/[a-z0-9-]+)+)(?![\w/-])"
+    r"|(?<=&quot;)(?P<short_case>[a-z0-9-]+)(?=&quot;)"
+    r"|\bmessages? (?P<thousands>\d{1,2})\d{3}\b"
+)
 # Elements in which a link is invalid or would interfere with the element.
 WITHOUT_LINKS = {"a", "button", "h1", "h2", "h3", "h4", "script", "style", "summary", "svg", "textarea"}
 
@@ -63,18 +67,12 @@ class Linker:
         document = self._names.documents.get(" ".join(unescape(text).split())) if is_title else None
         if document:
             return _link(text, document)
-        if self._group:
-            text = re.sub(r"(?<=&quot;)[a-z0-9-]+(?=&quot;)", self._short_case, text)
-        return MESSAGE.sub(self._message, RULE_OR_CASE.sub(self._rule_or_case, text))
+        return NAME.sub(self._name, text)
 
-    def _rule_or_case(self, match: re.Match[str]) -> str:
-        target = self._names.rules.get(match[0]) or self._names.cases.get(match[0])
+    def _name(self, match: re.Match[str]) -> str:
+        if match["thousands"]:
+            address = self._names.messages.get(match["thousands"])
+            return _link(match[0], address) if address else match[0]
+        name = match["rule_or_case"] or f"{self._group}/{match['short_case']}"
+        target = self._names.rules.get(name) or self._names.cases.get(name)
         return _link(match[0], self._relative(target[0]), target[1]) if target else match[0]
-
-    def _short_case(self, match: re.Match[str]) -> str:
-        target = self._names.cases.get(f"{self._group}/{match[0]}")
-        return _link(match[0], self._relative(target[0]), target[1]) if target else match[0]
-
-    def _message(self, match: re.Match[str]) -> str:
-        address = self._names.messages.get(match[1][:-3])
-        return _link(match[0], address) if address else match[0]

@@ -169,6 +169,16 @@ test('a golden case that is named leads to where it runs', options, async () => 
     await close();
 });
 
+test("a golden file's page has its JSON, and a case's id opens that case", options, async () => {
+    const { page, close } = await openPage(browser, server.origin);
+    await page.goto(`${server.origin}/source/golden/errata/c-1.json/`);
+    const shown = page.locator('article pre');
+    assert.deepEqual(JSON.parse(await shown.textContent()), JSON.parse(readFileSync(new URL('../../../golden/errata/c-1.json', import.meta.url))));
+    await shown.getByRole('link', { name: 'outgoing-service-absent' }).click();
+    await page.getByText(corpus.get('errata/c-1/outgoing-service-absent').title).waitFor();
+    await close();
+});
+
 test('the first screen says what this is, and has a way in for each reader and a live outcome', options, async () => {
     const { page, close } = await open('', { viewport: { width: 1440, height: 900 } });
     await page.locator('ssbroute-case[ready]').waitFor();
