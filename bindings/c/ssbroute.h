@@ -99,7 +99,7 @@ SSBROUTE_API ssbroute_result* ssbroute_picture(ssbroute_oracle const* oracle, ch
 
 /*
  * These functions read T-SQL scripts, exports of catalog views, database projects, or JSON (an import, an
- * instance or a scenario). Each takes either one text or a list of files. Common options:
+ * instance or a scenario). Each takes one text, or a list of files to read in order. Common options:
  *   "now": "2026-01-01T00:00:00Z"   the current time, for route lifetimes; by default the system clock,
  *                                   but where and lint prefer the "now" of a scenario
  *   "database": "Sales"             the database to use when the input names none

@@ -392,10 +392,11 @@ export interface Diagnosis {
     script: string;
     /** The host name for each address that matches no server in the input. */
     unknown_hosts: Record<string, string>;
-    /** `is_server_assumed` marks files that name no server and were taken to describe the same one. */
+    /** `is_server_assumed` marks scripts that name no server, if the other files leave open which one is meant. */
     files: { name: string; read_as: string; servers: string[]; is_skipped: boolean; is_server_assumed: boolean }[];
     reported: Remark[];
-    servers: { name: string }[];
+    /** A single server is named `(local)`. `connection_name` is the name for `sqlcmd -S`, or empty if the input gives none. */
+    servers: { name: string; connection_name: string }[];
     /** Candidates for the options `to` and `from`. */
     services: { name: string; database: string }[];
     map?: string;

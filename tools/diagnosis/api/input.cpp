@@ -6,7 +6,10 @@
 #include <utility>
 
 #include "diagnosis/api/system_clock.hpp"
+#include "diagnosis/import/catalog/servers.hpp"
+#include "diagnosis/lookup.hpp"
 #include "io/text_encoding.hpp"
+#include "model/ascii.hpp"
 
 namespace ssbroute::api {
 namespace {
@@ -30,6 +33,39 @@ Expected<diagnosis::Alias> read_alias(Json const& value) {
     diagnosis::Alias alias{reader.required_text("host"), reader.required_text("server")};
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return alias;
+}
+
+// Whether exports list databases of the server, but not one that a script uses.
+bool has_unexported_database(formats::ImportedInstance const& server, std::set<std::string> const& exports) {
+    auto const is_exported = [&](Database const& database) {
+        return exports.contains(
+            diagnosis::values_of(server.background.facts.databases, database.name).place.file);
+    };
+    auto const databases = server.instance.databases();
+    return diagnosis::any_of(databases, is_exported) &&
+           diagnosis::any_of(databases, [&](Database const& one) {
+               return !is_exported(one) && one.name != unnamed_database && !is_system_database(one.name);
+           });
+}
+
+// A script without a server name is taken to share a server with other such scripts, and with an export that
+// names its own. It is kept apart from an export that the caller names. Each of these can be wrong.
+std::set<std::string> scripts_with_assumed_server(formats::Import const& import) {
+    std::set<std::string> exports;
+    std::set<std::string> exported_servers;
+    for (auto const& source : import.sources) {
+        if (source.is_script || source.is_skipped) continue;
+        exports.insert(source.file);
+        exported_servers.insert(source.servers.begin(), source.servers.end());
+    }
+    std::set<std::string> assumed;
+    for (auto const& server : import.instances) {
+        auto const& scripts = server.background.facts.unnamed_scripts;
+        bool const is_kept_apart = !exports.empty() && !exported_servers.contains(server.name);
+        if (scripts.size() > 1 || is_kept_apart || has_unexported_database(server, exports))
+            assumed.insert(scripts.begin(), scripts.end());
+    }
+    return assumed;
 }
 
 }  // namespace
@@ -59,30 +95,30 @@ std::vector<diagnosis::Alias> read_aliases(formats::ObjectReader& reader) {
 
 Expected<formats::Import> import_input(Input const& input, formats::ImportOptions const& options) {
     if (input.empty()) return tl::unexpected(Error{"", "no files were given"});
-    std::vector<formats::InstanceSources> servers(1);
-    std::map<std::string, std::size_t> positions = {{"", 0}};
-    for (auto const& file : input) {
-        auto const [position, is_new] = positions.try_emplace(file.server, servers.size());
+    std::vector<formats::InstanceSources> servers;
+    std::map<std::string, std::size_t> indexes;
+    for (std::size_t position = 0; position < input.size(); ++position) {
+        auto const& file = input[position];
+        auto const key = ascii::lower(file.server.empty() ? formats::local_server : file.server);
+        auto const [index, is_new] = indexes.try_emplace(key, servers.size());
         if (is_new) servers.push_back({file.server, {}});
-        servers[position->second].sources.push_back(
+        auto& server = servers[index->second];
+        server.sources.push_back(
             formats::decoded({.name = file.name, .text = std::string(file.content), .folder = file.folder}));
+        server.positions.push_back(position);
     }
-    if (servers.front().sources.empty()) servers.erase(servers.begin());
     return formats::import(servers, options);
 }
 
 formats::OrderedJson write_files(formats::Import const& import) {
-    std::set<std::string> merged;
-    for (auto const& server : import.instances)
-        if (auto const& scripts = server.background.facts.unnamed_scripts; scripts.size() > 1)
-            merged.insert(scripts.begin(), scripts.end());
+    auto const assumed = scripts_with_assumed_server(import);
     auto files = formats::OrderedJson::array();
     for (auto const& source : import.sources)
         files.push_back({{"name", source.file},
                          {"read_as", source.read_as},
                          {"servers", source.servers},
                          {"is_skipped", source.is_skipped},
-                         {"is_server_assumed", merged.contains(source.file)}});
+                         {"is_server_assumed", assumed.contains(source.file)}});
     return files;
 }
 

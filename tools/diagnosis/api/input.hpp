@@ -34,7 +34,7 @@ formats::ImportOptions read_diagnosis_options(formats::ObjectReader& reader);
 /// Reads the member `aliases`: `[{"host": "listener.example", "server": "SQL01"}]`.
 std::vector<diagnosis::Alias> read_aliases(formats::ObjectReader& reader);
 
-/// Imports the files in the order that the command line uses: those without a server, then server by server.
+/// Imports the files in their order, whether or not they name a server.
 Expected<formats::Import> import_input(Input const& input, formats::ImportOptions const& options);
 
 /// Lists each file's detected format and the servers that it describes.

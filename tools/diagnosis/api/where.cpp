@@ -109,19 +109,36 @@ OrderedJson write_services(formats::Import const& import) {
 OrderedJson write_inventory(formats::Import const& import) {
     OrderedJson value = {{"files", write_files(import)},
                          {"reported", OrderedJson::array()},
-                         {"servers", OrderedJson::array()},
                          {"services", write_services(import)}};
     for (auto const& one : import.reported) value["reported"].push_back(formats::write_reported(one));
-    for (auto const& one : import.instances) value["servers"].push_back({{"name", one.name}});
     return value;
+}
+
+OrderedJson write_servers(diagnosis::Estate const& estate) {
+    auto servers = OrderedJson::array();
+    for (diagnosis::ServerId id = 0; id < estate.size(); ++id) {
+        auto const& server = estate.server(id);
+        servers.push_back({{"name", server.name}, {"connection_name", server.connection_name()}});
+    }
+    return servers;
 }
 
 OrderedJson write_unknown_hosts(diagnosis::Diagnosis const& found) {
     std::map<std::string, std::string> hosts;
+    auto const add = [&](std::string const& address) {
+        hosts[address] = diagnosis::host_and_port(address).host;
+    };
     for (auto const& answer : found.answers)
         for (auto const& one : answer.diagnostics)
-            if (!one.unknown_address.empty())
-                hosts[one.unknown_address] = diagnosis::host_and_port(one.unknown_address).host;
+            if (!one.unknown_address.empty()) add(one.unknown_address);
+    // A message that is blocked before it leaves can have a fix that depends on such a route.
+    auto const& estate = found.estate;
+    for (diagnosis::ServerId id = 0; id < estate.size(); ++id)
+        for (auto const& database : estate.server(id).instance.databases())
+            for (auto const* route : database.routes.as_given())
+                if (auto const& address = route->address; address.is_network() && address.is_well_formed() &&
+                                                          estate.index().hosts.resolve(id, address).empty())
+                    add(address.text());
     return hosts;
 }
 
@@ -146,6 +163,7 @@ Expected<OrderedJson> write_where(diagnosis::Diagnosis found, WhereOptions const
         std::iota(found.order.begin(), found.order.end(), std::size_t{0});
     }
     auto value = write_diagnosis(found);
+    value["servers"] = write_servers(found.estate);
     value["unknown_hosts"] = write_unknown_hosts(found);
     if (options.map) value["map"] = picture::render(picture::map_of(found, options.map_group), *options.map);
     if (options.decision) {

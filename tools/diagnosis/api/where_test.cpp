@@ -23,6 +23,8 @@ protected:
         input_.push_back({texts_.emplace_back(std::move(text)), std::move(name), std::move(server)});
     }
 
+    void remove_last_file() { input_.pop_back(); }
+
     void add_server(std::string const& name, std::string_view service, std::string_view more = "") {
         add_file(name + ".sql", name,
                  fmt::format(
@@ -128,6 +130,47 @@ TEST_F(WhereInFiles, ReportsThatUnnamedScriptsWereMerged) {
     EXPECT_EQ(result()["files"][0]["is_server_assumed"], false);
     add_file("b.sql", "", "USE B; CREATE SERVICE Stock ON QUEUE Q;");
     EXPECT_EQ(result()["files"][0]["is_server_assumed"], true);
+}
+
+constexpr char const* depot_export = R"({
+    "sys.databases": [{"name": "App", "is_broker_enabled": true}],
+    "sys.service_broker_endpoints": [{"machine_name": "DEPOT", "is_message_forwarding_enabled": false}]})";
+
+TEST_F(WhereInFiles, ReportsAnUnnamedScriptOnlyIfTheExportLacksItsDatabase) {
+    add_file("depot.json", "", depot_export);
+    add_file("a.sql", "", "USE App; CREATE SERVICE Stock ON QUEUE Q;");
+    EXPECT_EQ(result()["files"][1]["is_server_assumed"], false);
+    remove_last_file();
+    add_file("a.sql", "", "USE Shop; CREATE SERVICE Orders ON QUEUE Q;");
+    EXPECT_EQ(result()["files"][1]["is_server_assumed"], true);
+}
+
+TEST_F(WhereInFiles, ReportsAnUnnamedScriptThatIsKeptApartFromANamedExport) {
+    add_file("a.sql", "", "USE App; CREATE SERVICE Stock ON QUEUE Q;");
+    add_sender();
+    EXPECT_EQ(result()["files"][0]["is_server_assumed"], false);
+    add_file("depot.json", "DEPOT", depot_export);
+    EXPECT_EQ(result()["files"][0]["is_server_assumed"], true);
+}
+
+TEST_F(WhereInFiles, ReadsFilesInTheirOrderWhetherOrNotTheyNameAServer) {
+    add_server("hub", "Orders", ":setvar Host depot\n" + dialog_sql("Orders", "Stock"));
+    add_server("depot", "Stock", route_sql("Orders", "hub"));
+    add_file("add.sql", "", ":connect hub\nUSE App;\n" + route_sql("Stock", "depot"));
+    EXPECT_EQ(result()["answers"][0]["verdict"], "arrives");
+    add_file("drop.sql", "HUB", "USE App; DROP ROUTE [to $(Host)];");
+    EXPECT_EQ(result()["answers"][0]["verdict"], "blocked");
+}
+
+TEST_F(WhereInFiles, ListsTheUnknownHostOfARouteThatNoMessageTakes) {
+    add_server("hub", "Orders",
+               route_sql("stock", "depot") + route_sql("Self", "hub") + dialog_sql("Orders", "Stock"));
+    EXPECT_EQ(result()["unknown_hosts"], Json({{"TCP://depot:4022", "depot"}}));
+}
+
+TEST_F(WhereInFiles, GivesTheNameThatASingleExportReports) {
+    add_file("depot.json", "", depot_export);
+    EXPECT_EQ(result()["servers"][0], Json({{"name", "(local)"}, {"connection_name", "DEPOT"}}));
 }
 
 TEST_F(WhereInFiles, RejectsInvalidOptions) {
