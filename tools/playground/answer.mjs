@@ -32,7 +32,7 @@ function Problem({ scenario, problem, onGoToProblem }) {
     </div>`;
 }
 
-/** `given` is what answerTo gives. */
+/** `given` is what answerTo gives for `state`. */
 export function AnswerView({ state, given, isBusy, onShow, onGoToProblem }) {
     const { problem } = given;
     return html`<section class="answer" id="answer" aria-labelledby="answer-heading" aria-busy=${isBusy ? 'true' : 'false'} tabindex="-1">

@@ -1,5 +1,6 @@
 // Everything that the page says about a state, asked of the package ssbroute.
 import { adviceOn } from './advice.mjs';
+import { problemOf } from './problems.mjs';
 import { readingsOfWay, withDefaultTime } from './state.mjs';
 import { isSameOutcome } from './way.mjs';
 
@@ -43,12 +44,6 @@ export function soundState(ssbroute, state, catalogue, today) {
     } catch {
         return { ...sound, picks: [] };
     }
-}
-
-/** The message begins with the place, which the page shows in its own way. */
-function problemOf({ where, message }) {
-    const start = `${where}: `;
-    return { where, message: message.startsWith(start) ? message.slice(start.length) : message };
 }
 
 /** Whether a reading has been switched, or leads to a contested outcome. Unlike `matters`, this takes no further decision. */

@@ -49,7 +49,7 @@ function Top({ view, past, dispatch, onCases, onLink }) {
     </header>`;
 }
 
-/** `start` is {view, notice, estate, decision}. `arrive` returns the {view, state} that the address holds. */
+/** `start` is {view, notice, estate, decision}. `arrive` returns the {view, state} that the address holds, or rejects with a message for the user. */
 export function App({ ssbroute, catalogue, titles, corpus, start, arrive }) {
     const [page, dispatch] = useReducer(reduce, { ...start, estate: historyOf(start.estate), decision: historyOf(start.decision) });
     const { view, notice, [view]: past } = page;
@@ -70,11 +70,10 @@ export function App({ ssbroute, catalogue, titles, corpus, start, arrive }) {
         dispatch({ type: 'change', view: 'decision', state });
         close();
     };
-    // Scripts can contain passwords, so files stay out of the address bar and the browser's history.
-    useAddress(past.present, view === 'decision' ? fragmentOf : async () => '', () =>
+    useAddress(page, () =>
         arrive().then(
             (arrived) => arrived && dispatch({ type: 'change', ...arrived }),
-            () => notify('This link is damaged. Nothing was changed.'),
+            ({ message }) => notify(`${message} Nothing was changed.`),
         ),
     );
     useUnloadWarning(hasUnsavedText(page.estate.present));

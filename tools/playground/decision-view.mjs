@@ -10,12 +10,13 @@ import { useBackgroundQuery, useAnswer } from './hooks.mjs';
 import { html } from './html.mjs';
 import { MessageView } from './message.mjs';
 import { Diagram } from './picture.mjs';
+import { problemsIn, warningsIn } from './problems.mjs';
 import { Findings, OtherReadings, Readings } from './review.mjs';
 import { Rules } from './rules.mjs';
 import { withDefaultTime, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
 import { Choices, StepList } from './steps.mjs';
 import { InstanceView } from './tables.mjs';
-import { asCommandLine, asGoldenCase, asImport, asScenario } from './takeaway.mjs';
+import { asCommandLine, asGoldenCase, asImport, asScenario, readingOptions } from './takeaway.mjs';
 import { today } from './values.mjs';
 import { outcomeText } from './words.mjs';
 
@@ -26,18 +27,28 @@ function Exports({ ssbroute, state, isInvalid, onText }) {
         const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today() });
         return { text, note: omitted.length === 0 ? undefined : `Omitted: ${omitted.join('; ')}` };
     };
+    const options = readingOptions(state);
+    const warning = options && `This format cannot hold the readings that you chose. To get the outcome shown, run \`ssbroute decide${options} FILE\`.`;
     return html`<section class="take" aria-labelledby="take-heading">
         <h2 id="take-heading">Export</h2>
         <div class="tools">
-            ${button('As scenario', false, () => ({ text: asScenario(state), note: 'Input for ssbroute decide and for the libraries.' }))}
+            ${button('As scenario', false, () => ({ text: asScenario(state), note: 'Input for ssbroute decide and for the libraries.', warning }))}
             ${button('As golden case', isInvalid, () => ({
                 text: asGoldenCase(state, ssbroute.explain(state.scenario)),
-                note: 'These expected outcomes come from ssbroute. Derive them from the documentation before you add the case.',
+                note: 'These expected outcomes come from ssbroute, under the preferred readings. Derive them from the documentation before you add the case.',
+                warning,
             }))}
             ${button('As command line', false, () => ({ text: asCommandLine(state) }))}
             ${button('As T-SQL', isInvalid, sql)}
         </div>
     </section>`;
+}
+
+/** The answer, with `problems` for all fields and a `repaired` scenario for lint. */
+function answerWithProblems(ssbroute, state) {
+    const given = answerTo(ssbroute, state, today());
+    const { problems, repaired } = problemsIn(ssbroute, state.scenario, given.problem, today());
+    return { ...given, repaired, problems: [...problems, ...warningsIn(ssbroute, state.scenario)] };
 }
 
 export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
@@ -47,14 +58,13 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
     const { texts: ruleTexts } = useContext(Rules);
     // Edits apply to `state`. Everything that is decided or exported uses `timed`.
     const timed = useMemo(() => withDefaultTime(state, today()), [state]);
-    const answered = useAnswer({ ...past, present: timed }, (asked) => answerTo(ssbroute, asked, today()));
-    const { given, of: settled } = answered;
-    const findings = useBackgroundQuery(answered, ['lint'], (_, { scenario: linted }) => findingsIn(ssbroute, linted, today()));
-    const mattering = useBackgroundQuery(answered, catalogue.readings, (reading, of, { answer }) =>
-        matters(ssbroute, of, answer, reading) ? [reading.id] : [],
+    const { given, of: settled } = useAnswer({ ...past, present: timed }, (asked) => answerWithProblems(ssbroute, asked));
+    const findings = useBackgroundQuery(given, given.repaired ? [given.repaired] : [], (linted) => findingsIn(ssbroute, linted, today()));
+    const mattering = useBackgroundQuery(given, given.answer ? catalogue.readings : [], (reading) =>
+        matters(ssbroute, settled, given.answer, reading) ? [reading.id] : [],
     );
     const edit = (next, subject) => onChange(withScenario(state, next), subject);
-    const { problem } = given;
+    const { problem, problems } = given;
     const way = state.isAsking ? undefined : given.way;
     const { readings } = state;
     const applies = ({ id }) => mattering.includes(id) || isInvolved(id, readings, given.answer?.contested ?? []);
@@ -65,7 +75,8 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
     return html`<div class="explorer">
         <div class="result-pane">
             <${AnswerView}
-                ...${{ state, given }}
+                state=${settled}
+                given=${given}
                 isBusy=${settled !== timed}
                 onShow=${(outcome) => onChange(withWay(state, wayTo(ssbroute, timed, outcome)))}
                 onGoToProblem=${() => goToPlace(problem.where)}
@@ -80,8 +91,8 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
                 <${Causes} advice=${given.advice} onFix=${() => edit(fixedScenario(ssbroute, state, today()), null)} />`}
         </div>
         <div class="input-pane">
-            <${MessageView} ...${{ scenario, problem, today }} onChange=${(next, subject) => onChange(withMessage(state, next), subject)} />
-            <${InstanceView} ...${{ scenario, problem, way, ruleTexts, linked, onLink, findings }} onChange=${edit} />
+            <${MessageView} ...${{ scenario, problems, today }} onChange=${(next, subject) => onChange(withMessage(state, next), subject)} />
+            <${InstanceView} ...${{ scenario, problems, way, ruleTexts, linked, onLink, findings }} onChange=${edit} />
             <div class="stack">
                 <${Disclosure} summary="Diagram of the steps">
                     ${() => way && html`<${Diagram} ...${{ way, linked, onLink, onPick }} picture=${given.picture} />`}

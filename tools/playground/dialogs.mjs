@@ -69,11 +69,12 @@ export function CasesDialog({ corpus, onLoad, onClose }) {
 }
 
 /** Text to take away. `note` says what is to be known of it. */
-export function TextDialog({ title, text, note, onClose }) {
+export function TextDialog({ title, text, note, warning, onClose }) {
     const area = useRef(null);
     useEffect(() => area.current.focus(), []);
     return html`<${Dialog} title=${title} onClose=${onClose} wide>
         ${note && html`<p class="aside">${note}</p>`}
+        ${warning && html`<div class="headline"><p>${marked(warning)}</p></div>`}
         <textarea ref=${area} aria-label=${title} readonly rows="18" spellcheck=${false} value=${text}></textarea>
         <footer><${CopyButton} text=${text}>Copy<//></footer>
     <//>`;

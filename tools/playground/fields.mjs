@@ -3,8 +3,7 @@ import { useEffect, useId, useRef, useState } from 'preact/hooks';
 import { html } from './html.mjs';
 import { linesOf, listOf, textOf, valueOf } from './values.mjs';
 
-/** The problem, if it is the one of this place. */
-export const problemAt = (problem, place) => (problem?.where === place ? problem : undefined);
+export const messagesAt = (problems, place) => problems.filter(({ where }) => where === place).map(({ message }) => message);
 
 /**
  * The text that is being typed, for a value that it stands for. Several texts may stand for one value; as long as the value is what
@@ -24,18 +23,18 @@ const lines = {
     isSame: (one, other) => JSON.stringify(one) === JSON.stringify(other ?? []),
 };
 
-function Wrong({ id, problem }) {
-    return problem && html`<p class="wrong" id=${id}>${problem.message}</p>`;
+function Wrong({ id, messages }) {
+    return messages.length > 0 && html`<div class="wrong" id=${id}>${messages.map((message) => html`<p>${message}</p>`)}</div>`;
 }
 
-const marks = (id, problem) => (problem ? { 'aria-invalid': 'true', 'aria-describedby': id } : {});
+const marks = (id, messages) => (messages.length > 0 ? { 'aria-invalid': 'true', 'aria-describedby': id } : {});
 
 /** A line of text; nothing at all is null, unless it is `required`. */
-export function TextField({ label, value, onChange, place, problem, required = false, hint, children }) {
+export function TextField({ label, value, onChange, place, problems, required = false, hint, children }) {
     const form = required ? plain : nullable;
     const [text, setText] = useDraft(value, form);
     const id = useId();
-    const wrong = problemAt(problem, place);
+    const wrong = messagesAt(problems, place);
     const typed = (event) => {
         setText(event.currentTarget.value);
         onChange(form.parse(event.currentTarget.value));
@@ -55,15 +54,15 @@ export function TextField({ label, value, onChange, place, problem, required = f
             />
             ${children}
         </div>
-        <${Wrong} id=${`${id}-wrong`} problem=${wrong} />
+        <${Wrong} id=${`${id}-wrong`} messages=${wrong} />
     </div>`;
 }
 
 /** A list, a line an element. */
-export function LinesField({ label, value, onChange, place, problem, hint }) {
+export function LinesField({ label, value, onChange, place, problems, hint }) {
     const [text, setText] = useDraft(value, lines);
     const id = useId();
-    const wrong = problem?.where.startsWith(`${place}/`) ? problem : problemAt(problem, place);
+    const wrong = messagesAt(problems, place);
     const typed = (event) => {
         setText(event.currentTarget.value);
         onChange(lines.parse(event.currentTarget.value));
@@ -80,7 +79,7 @@ export function LinesField({ label, value, onChange, place, problem, hint }) {
             spellcheck=${false}
             ...${marks(`${id}-wrong`, wrong)}
         ></textarea>
-        <${Wrong} id=${`${id}-wrong`} problem=${wrong} />
+        <${Wrong} id=${`${id}-wrong`} messages=${wrong} />
     </div>`;
 }
 
@@ -92,9 +91,9 @@ export function CheckField({ label, checked, onChange, place }) {
 }
 
 /** One of `options`: [{value, text}]. A value that is none of them is shown all the same, so that it can be put right. */
-export function SelectField({ label, value, options, onChange, place, problem }) {
+export function SelectField({ label, value, options, onChange, place, problems }) {
     const id = useId();
-    const wrong = problemAt(problem, place);
+    const wrong = messagesAt(problems, place);
     const known = options.some((option) => option.value === value);
     const all = known ? options : [...options, { value, text: value }];
     const chosen = (event) => onChange(all[event.currentTarget.selectedIndex].value);
@@ -103,7 +102,7 @@ export function SelectField({ label, value, options, onChange, place, problem })
         <select id=${id} onChange=${chosen} data-place=${place} ...${marks(`${id}-wrong`, wrong)}>
             ${all.map((option) => html`<option selected=${option.value === value}>${option.text}</option>`)}
         </select>
-        <${Wrong} id=${`${id}-wrong`} problem=${wrong} />
+        <${Wrong} id=${`${id}-wrong`} messages=${wrong} />
     </div>`;
 }
 

@@ -1,12 +1,10 @@
 // How a routing table looks: its headings, its rows, and what is told at its cells.
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import { html } from './html.mjs';
 import { columns, headingLines, longestLine } from './routes.mjs';
 import { includes } from './selection.mjs';
 
-/** In pixels, as the style sheet has them. */
+/** In pixels, as the style sheet has it. */
 export const rowHeight = 30;
-const headHeight = 32;
 
 /** Before the columns of the table stands what became of each route. It cannot be edited. */
 export const fateColumn = 0;
@@ -96,31 +94,12 @@ function shownText(text, isNullable) {
     return text === '' && isNullable ? html`<span class="null">NULL</span>` : html`<span class="text">${text}</span>`;
 }
 
-/** What is told at the cells of a row: what keeps the answer away always, other things where one is. */
-export function Notes({ parts, row, hovered }) {
-    const { id, notes, active, columnTracks } = parts;
-    const isAt = (place, column) => place?.row === row && place.column === column;
-    const hasFocus = document.activeElement?.closest(`#${CSS.escape(id)}`);
+/** The messages for the cells of a row. They are listed below the grid, where they cover no other cell. */
+export function Notes({ parts: { id, routes, notes, columnTracks }, row }) {
     return columnTracks.map((_, column) => {
         const note = noteAt(notes, row, column);
-        if (!note) return null;
-        const isShown = note.isProblem || isAt(hovered, column) || (hasFocus && isAt(active, column));
-        return html`<${Note} key=${column} cell=${cellId(id, row, column)} id=${noteId(id, row, column)} ...${{ note, isShown }} />`;
+        return note && html`<p key=${column} id=${noteId(id, row, column)} class=${`cell-note ${note.severity}`}>
+            <b>${routes[row]?.name}, ${columnAt(column).key}:</b> ${note.message}
+        </p>`;
     });
-}
-
-/** Stands over whatever is around, right below its cell as far as that is in sight. */
-function Note({ id, cell, note, isShown }) {
-    const element = useRef(null);
-    useLayoutEffect(() => {
-        if (!isShown) return;
-        const own = element.current;
-        const [box, table, frame] = [document.getElementById(cell), own.parentElement, own.parentElement.firstElementChild].map((one) =>
-            one.getBoundingClientRect(),
-        );
-        const left = Math.max(0, Math.min(box.left - table.left, table.width - own.offsetWidth));
-        const top = Math.max(frame.top + headHeight, Math.min(box.bottom, frame.bottom)) - table.top;
-        Object.assign(own.style, { left: `${left}px`, top: `${top}px` });
-    });
-    return html`<p ref=${element} id=${id} class=${`note ${note.severity}`} hidden=${!isShown}>${note.message}</p>`;
 }

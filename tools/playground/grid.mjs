@@ -4,8 +4,8 @@ import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { tsvFormatRows, tsvParseRows } from 'd3-dsv';
 import { Head, Notes, Row, cellId, fateColumn, gridColumn, rowHeight, tableColumn } from './grid-view.mjs';
 import { html } from './html.mjs';
-import { cellText, columnIndex, columns, pastedCells, tracks, withCells, withoutRows } from './routes.mjs';
-import { at, extendedTo, isOneCell, moved, rangeOf, within } from './selection.mjs';
+import { cellText, columnIndex, columns, isDataRow, pastedCells, tracks, withCells, withoutRows } from './routes.mjs';
+import { at, extendedTo, isOneCell, moved, rangeOf, tabbed, within } from './selection.mjs';
 
 /** Rows beyond those in sight, so that scrolling shows no gap. */
 const overscan = 8;
@@ -84,6 +84,7 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
         select(at(firstRow, active.column));
     };
 
+    const afterTab = ({ shiftKey }) => tabbed(active, shiftKey ? -1 : 1, size, gridColumn(0));
     const editingKeys = {
         Enter: () => endEdit(at(Math.min(active.row + 1, size.rows - 1), active.column)),
         Escape: cancelEdit,
@@ -97,9 +98,8 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
     };
     const pressedWhileEditing = (event) => {
         if (event.key === 'Tab') {
-            const beside = moved(at(active.row, active.column), { key: event.shiftKey ? 'ArrowLeft' : 'ArrowRight' }, size);
             event.preventDefault();
-            endEdit(beside);
+            endEdit(afterTab(event) ?? active);
         } else if (editingKeys[event.key] && !event.isComposing) {
             event.preventDefault();
             editingKeys[event.key]();
@@ -109,7 +109,7 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
         if (editing) return pressedWhileEditing(event);
         const isAltGraph = event.getModifierState('AltGraph');
         const command = (event.ctrlKey || event.metaKey) && !isAltGraph;
-        const target = moved(active, event, size);
+        const target = event.key === 'Tab' ? afterTab(event) : moved(active, event, size);
         const selectsAll = command && event.key.toLowerCase() === 'a';
         const types = event.key.length === 1 && !command && (isAltGraph || !event.altKey);
         if (!target && !selectsAll && !types && !keys[event.key]) return undefined;
@@ -131,7 +131,7 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
     const pasted = (event) => {
         if (editing) return;
         event.preventDefault();
-        const rows = tsvParseRows(event.clipboardData.getData('text/plain'));
+        const rows = tsvParseRows(event.clipboardData.getData('text/plain')).filter(isDataRow);
         const { firstRow, firstColumn } = rangeOf(active);
         const fills = rows.length === 1 && rows[0].length === 1 && !isOneCell(active);
         if (fills) fill(rows[0][0]);
@@ -229,7 +229,7 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
                 </div>
             </div>
         </div>
-        ${shown.map((row) => html`<${Notes} key=${row} ...${{ parts, row, hovered }} />`)}
+        ${shown.map((row) => html`<${Notes} key=${row} ...${{ parts, row }} />`)}
         ${children(routes[hovered?.row ?? active.row]?.name)}
         <div class="under">
             <button type="button" onClick=${() => select(at(routes.length, gridColumn(0)))}>Add route</button>

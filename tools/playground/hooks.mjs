@@ -1,5 +1,6 @@
 // Hooks that keep the answer, the background checks, the URL and the dialogs in sync with the state.
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { fragmentOf } from './share.mjs';
 
 /** In milliseconds. If an answer takes longer than this, the next one waits for an equally long pause in typing. */
 const slowAnswerMs = 300;
@@ -29,18 +30,17 @@ export function useAnswer({ present: state, subject }, answer) {
 }
 
 /**
- * Once the answer is ready and typing has paused, calls `find` on each item of `asked` and concatenates the lists.
+ * Once the answer `given` is ready and typing has paused, calls `find` on each item of `asked` and concatenates the lists.
  * Yields to the browser between calls.
  */
-export function useBackgroundQuery({ given, of }, asked, find) {
+export function useBackgroundQuery(given, asked, find) {
     const [found, setFound] = useState([]);
     useEffect(() => {
-        if (given.problem) return undefined;
         let isCurrent = true;
         const ask = async () => {
             const all = [];
             for (const one of asked) {
-                all.push(...find(one, of, given));
+                all.push(...find(one));
                 await new Promise((done) => setTimeout(done));
                 if (!isCurrent) return;
             }
@@ -55,18 +55,21 @@ export function useBackgroundQuery({ given, of }, asked, find) {
     return found;
 }
 
-/** Keeps the state in the URL fragment, so that a bookmark, reload or link restores it. */
-export function useAddress(state, fragmentOf, onNavigate) {
+/**
+ * Keeps the explorer's state in the URL fragment while that view is shown, so that a bookmark or link restores it. The history entry
+ * always has it, for a reload. Scripts can contain passwords, so files stay out of both.
+ */
+export function useAddress({ view, decision: { present: state }, estate }, onNavigate) {
     const written = useRef(null);
     useEffect(() => {
         let isCurrent = true;
         fragmentOf(state).then((fragment) => {
             if (!isCurrent) return;
-            written.current = fragment;
-            history.replaceState(null, '', fragment || '#');
+            written.current = view === 'decision' ? fragment : '';
+            history.replaceState({ fragment, title: state.title }, '', written.current || '#');
         });
         return () => (isCurrent = false);
-    }, [state]);
+    }, [view, state, view === 'estate' && estate.present]);
     useEffect(() => {
         const arrived = () => {
             if (location.hash !== written.current) onNavigate();

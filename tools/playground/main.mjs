@@ -4,7 +4,8 @@ import * as ssbroute from 'ssbroute';
 import { soundState } from './answering.mjs';
 import { App } from './app.mjs';
 import { namedCase } from './corpus.mjs';
-import { exampleEstate } from './estate/example.mjs';
+import { exampleFiles } from './estate/example.mjs';
+import { emptyEstate, withFiles } from './estate/state.mjs';
 import { html } from './html.mjs';
 import { estateOf, stateOf } from './share.mjs';
 import { begin, beginWith } from './state.mjs';
@@ -17,24 +18,37 @@ const titles = await (await fetch('titles.json')).json();
 const example = namedCase(corpus, first);
 const catalogue = ssbroute.rules();
 
-/** The {view, state} that the address holds; null if it holds none. */
+/** The {view, state} that a fragment holds; null if it holds none. */
+async function read(fragment) {
+    const named = namedCase(corpus, fragment);
+    if (named) return { view: 'decision', state: beginWith(named) };
+    const estate = await estateOf(fragment);
+    if (estate) return { view: 'estate', state: estate };
+    const state = await stateOf(fragment);
+    return state && { view: 'decision', state: soundState(ssbroute, state, catalogue.readings, today()) };
+}
+
 async function arrive() {
     const { hash } = location;
-    const named = namedCase(corpus, hash);
-    if (named) return { view: 'decision', state: beginWith(named) };
-    const estate = await estateOf(hash);
-    if (estate) return { view: 'estate', state: estate };
-    const state = await stateOf(hash);
-    return state && { view: 'decision', state: soundState(ssbroute, state, catalogue.readings, today()) };
+    const arrived = await read(hash).catch(() => Promise.reject(new Error('This link is damaged.')));
+    if (!arrived && hash.startsWith('#case=')) throw new Error(`There is no case named “${decodeURIComponent(hash).slice('#case='.length)}”.`);
+    return arrived;
+}
+
+/** The explorer's state from before a reload, as useAddress saved it. */
+async function restored() {
+    const { fragment = '', title } = history.state ?? {};
+    const saved = await read(fragment).catch(() => null);
+    return saved && { ...saved.state, title };
 }
 
 const start = {
     view: 'estate',
-    estate: exampleEstate,
-    decision: begin(example.scenario, 'Microsoft’s routing example 2: a network route to a specific service'),
+    estate: withFiles(emptyEstate, exampleFiles),
+    decision: (await restored()) ?? begin(example.scenario, 'Microsoft’s routing example 2: a network route to a specific service'),
     ...(await arrive().then(
         (arrived) => arrived && { view: arrived.view, [arrived.view]: arrived.state },
-        () => ({ notice: 'This link is damaged. The page shows an example instead.' }),
+        ({ message }) => ({ notice: `${message} The page shows an example instead.` }),
     )),
 };
 const place = document.getElementById('page');

@@ -1,4 +1,5 @@
 // The message, and the moment at which it is routed.
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { SelectField, TextField } from './fields.mjs';
 import { html } from './html.mjs';
 import { pointer, put } from './pointer.mjs';
@@ -9,7 +10,7 @@ const ends = [
     { value: 'target', text: 'target' },
 ];
 
-export function MessageView({ scenario, problem, onChange, today }) {
+export function MessageView({ scenario, problems, onChange, today }) {
     const { message, now } = scenario;
     const place = (member) => pointer('message', member);
     const set = (member, value) => onChange(put(scenario, ['message', member], value), place(member));
@@ -18,6 +19,12 @@ export function MessageView({ scenario, problem, onChange, today }) {
         ...databasesOf(scenario).map(({ name }) => ({ value: name, text: name })),
         { value: null, text: 'outside this instance' },
     ];
+    // The section opens when it gets a value. Only the user closes it.
+    const details = useRef(null);
+    const hasDetails = isGiven(now) || isGiven(message.conversation_begun_at) || message.sent_by === 'target';
+    useLayoutEffect(() => {
+        if (hasDetails) details.current.open = true;
+    }, [hasDetails]);
     return html`<section class="message" aria-labelledby="message-heading">
         <h2 id="message-heading">Message</h2>
         <div class="fields">
@@ -26,7 +33,7 @@ export function MessageView({ scenario, problem, onChange, today }) {
                 required
                 value=${message.to_service_name}
                 place=${place('to_service_name')}
-                problem=${problem}
+                problems=${problems}
                 onChange=${(value) => set('to_service_name', value)}
             />
             <${SelectField}
@@ -34,26 +41,26 @@ export function MessageView({ scenario, problem, onChange, today }) {
                 value=${message.origin_database ?? null}
                 options=${origins}
                 place=${place('origin_database')}
-                problem=${problem}
+                problems=${problems}
                 onChange=${(value) => set('origin_database', value)}
             />
             <${TextField}
                 label="To broker identifier"
                 value=${message.to_broker_instance}
                 place=${place('to_broker_instance')}
-                problem=${problem}
+                problems=${problems}
                 hint="any broker"
                 onChange=${(value) => set('to_broker_instance', value)}
             />
         </div>
-        <details open=${isGiven(now) || isGiven(message.conversation_begun_at) || message.sent_by === 'target' || undefined}>
+        <details ref=${details}>
             <summary>Time and sender</summary>
             <div class="fields">
                 <${TextField}
                     label="Now"
                     value=${now}
                     place="/now"
-                    problem=${problem}
+                    problems=${problems}
                     hint="the current time"
                     onChange=${setNow}
                 >
@@ -64,14 +71,14 @@ export function MessageView({ scenario, problem, onChange, today }) {
                     value=${message.sent_by ?? 'initiator'}
                     options=${ends}
                     place=${place('sent_by')}
-                    problem=${problem}
+                    problems=${problems}
                     onChange=${(value) => set('sent_by', value)}
                 />
                 <${TextField}
                     label="Conversation start time"
                     value=${message.conversation_begun_at}
                     place=${place('conversation_begun_at')}
-                    problem=${problem}
+                    problems=${problems}
                     hint="unknown"
                     onChange=${(value) => set('conversation_begun_at', value)}
                 />

@@ -1,14 +1,14 @@
-// What is to be told at a cell: the problem for which there is no answer, and what the review finds about one route.
+// What is to be told at a cell: its problem, or what the review finds about one route.
 import { stepsOf } from './pointer.mjs';
 import { databasesOf, routesOf } from './scenario.mjs';
 
 const rank = { note: 0, warning: 1, error: 2 };
 
 /**
- * The notes of the routing table at `index`: a map from `row/column` to {severity, message, isProblem}. Of several at a cell the
- * gravest is told.
+ * The notes of the routing table at `index`: a map from `row/column` to {severity, message}. A cell shows its first
+ * problem, or else its most severe finding.
  */
-export function notesOf(scenario, index, findings, problem) {
+export function notesOf(scenario, index, findings, problems) {
     const database = databasesOf(scenario)[index];
     const rows = new Map(routesOf(database).map(({ name }, row) => [name, row]));
     const notes = new Map();
@@ -19,11 +19,13 @@ export function notesOf(scenario, index, findings, problem) {
         const cell = `${row}/${finding.route_column ?? 'name'}`;
         const old = notes.get(cell);
         if (!old || rank[old.severity] < rank[finding.severity]) {
-            notes.set(cell, { severity: finding.severity, message: finding.message, isProblem: false });
+            notes.set(cell, { severity: finding.severity, message: finding.message });
         }
     }
-    const cell = problem && cellOf(problem.where, index);
-    if (cell) notes.set(cell, { severity: 'error', message: problem.message, isProblem: true });
+    for (const { where, message } of [...problems].reverse()) {
+        const cell = cellOf(where, index);
+        if (cell) notes.set(cell, { severity: 'error', message });
+    }
     return notes;
 }
 

@@ -12,8 +12,8 @@ const texts = (notes) => [...notes].map(([cell, { severity }]) => `${cell} ${sev
 
 test('a finding is told at the column that it is about, or else at the name', () => {
     const findings = [finding('broker_instance', 'warning', 'B'), finding(undefined, 'warning', 'A')];
-    assert.deepEqual(texts(notesOf(scenario, 1, findings)), ['1/broker_instance warning', '0/name warning']);
-    assert.deepEqual(texts(notesOf(scenario, 0, findings)), []);
+    assert.deepEqual(texts(notesOf(scenario, 1, findings, [])), ['1/broker_instance warning', '0/name warning']);
+    assert.deepEqual(texts(notesOf(scenario, 0, findings, [])), []);
 });
 
 test('of several findings at a cell the gravest is told', () => {
@@ -22,17 +22,17 @@ test('of several findings at a cell the gravest is told', () => {
         finding('address', 'error', 'A'),
         finding('address', 'warning', 'A'),
     ];
-    assert.deepEqual(texts(notesOf(scenario, 1, findings)), ['0/address error']);
+    assert.deepEqual(texts(notesOf(scenario, 1, findings, [])), ['0/address error']);
 });
 
 test('the problem is told at its place in its table only', () => {
     const problem = { where: '/instance/databases/1/routes/0/lifetime', message: 'expected a time' };
-    assert.deepEqual([...notesOf(scenario, 1, [], problem)], [['0/lifetime', { severity: 'error', message: 'expected a time', isProblem: true }]]);
-    assert.equal(notesOf(scenario, 0, [], problem).size, 0);
-    assert.equal(notesOf(scenario, 1, [], { where: '/instance/databases/1/name', message: '' }).size, 0);
+    assert.deepEqual([...notesOf(scenario, 1, [], [problem])], [['0/lifetime', { severity: 'error', message: 'expected a time' }]]);
+    assert.equal(notesOf(scenario, 0, [], [problem]).size, 0);
+    assert.equal(notesOf(scenario, 1, [], [{ where: '/instance/databases/1/name', message: '' }]).size, 0);
 });
 
 test('what a route lacks is told at its name', () => {
     const problem = { where: '/instance/databases/1/routes/1', message: 'expected a member address' };
-    assert.deepEqual(texts(notesOf(scenario, 1, [], problem)), ['1/name error']);
+    assert.deepEqual(texts(notesOf(scenario, 1, [], [problem])), ['1/name error']);
 });

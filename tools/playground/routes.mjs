@@ -48,6 +48,9 @@ export function withoutRows(routes, first, last) {
     return routes.filter((_, row) => row < first || row > last);
 }
 
+/** Query results come with blank lines, a row count and a completion time. */
+export const isDataRow = (texts) => !/^(\(\d+ rows?(\(s\))? affected\)|Completion time: .*)?$/u.test(texts.join('').trim());
+
 /**
  * The cells that pasted rows fill, when the paste begins at `row` and `column`: below their headings, if they bring any; as all of
  * sys.routes, if they look like that; side by side from `column` on otherwise.

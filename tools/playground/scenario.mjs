@@ -14,22 +14,23 @@ export function addDatabase(scenario) {
     return put(scenario, ['instance', 'databases'], [...databasesOf(scenario), database]);
 }
 
-/** A message from a database that goes comes from outside from then on. */
-export function removeDatabase(scenario, index) {
-    const { name } = databasesOf(scenario)[index];
-    const rest = databasesOf(scenario).filter((_, other) => other !== index);
-    const without = put(scenario, ['instance', 'databases'], rest);
-    return scenario.message.origin_database === name ? put(without, ['message', 'origin_database'], null) : without;
+/** The index of the sending database, or -1. While a name is being typed, two databases can share it, so `previous` is preferred. */
+export function senderIndex(scenario, previous) {
+    const isOrigin = (database) => database !== undefined && database.name === scenario.message.origin_database;
+    return isOrigin(databasesOf(scenario)[previous]) ? previous : databasesOf(scenario).findIndex(isOrigin);
 }
 
-/** The message follows the name of the database that it comes from. */
-export function renameDatabase(scenario, index, name) {
-    const before = databasesOf(scenario)[index].name;
+/** Without its sender, the message comes from outside. */
+export function removeDatabase(scenario, index, isSender) {
+    const rest = databasesOf(scenario).filter((_, other) => other !== index);
+    const without = put(scenario, ['instance', 'databases'], rest);
+    return isSender ? put(without, ['message', 'origin_database'], null) : without;
+}
+
+/** The message follows the name of its sender. */
+export function renameDatabase(scenario, index, name, isSender) {
     const renamed = put(scenario, ['instance', 'databases', index, 'name'], name);
-    const alone = databasesOf(scenario).filter((database) => database.name === before).length === 1;
-    return alone && scenario.message.origin_database === before
-        ? put(renamed, ['message', 'origin_database'], name)
-        : renamed;
+    return isSender ? put(renamed, ['message', 'origin_database'], name) : renamed;
 }
 
 /** Route1, Route2, ...: the first that is not in `used`. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { pointer, put, stepsOf } from './pointer.mjs';
-import { addDatabase, isScenario, removeDatabase, renameDatabase } from './scenario.mjs';
+import { addDatabase, isScenario, removeDatabase, renameDatabase, senderIndex } from './scenario.mjs';
 
 const scenario = {
     instance: { databases: [{ name: 'Sales' }, { name: 'msdb' }] },
@@ -27,15 +27,20 @@ test('a new database has a name of its own', () => {
 });
 
 test('a message from a database that is removed comes from outside', () => {
-    assert.equal(removeDatabase(scenario, 0).message.origin_database, null);
-    assert.equal(removeDatabase(scenario, 1).message.origin_database, 'Sales');
+    assert.equal(removeDatabase(scenario, 0, true).message.origin_database, null);
+    assert.equal(removeDatabase(scenario, 1, false).message.origin_database, 'Sales');
 });
 
-test('the message follows the name of its database, unless another one has that name too', () => {
-    assert.equal(renameDatabase(scenario, 0, 'Shop').message.origin_database, 'Shop');
-    assert.equal(renameDatabase(scenario, 1, 'master').message.origin_database, 'Sales');
+test('the message follows the name of its sender', () => {
+    assert.equal(renameDatabase(scenario, 0, 'Shop', true).message.origin_database, 'Shop');
+    assert.equal(renameDatabase(scenario, 1, 'master', false).message.origin_database, 'Sales');
+});
+
+test('the sender stays the same while another database has its name', () => {
     const twice = put(scenario, ['instance', 'databases', 1, 'name'], 'Sales');
-    assert.equal(renameDatabase(twice, 1, 'msdb').message.origin_database, 'Sales');
+    assert.deepEqual([-1, 0, 1].map((previous) => senderIndex(twice, previous)), [0, 0, 1]);
+    assert.equal(senderIndex(scenario, 1), 0);
+    assert.equal(senderIndex(put(scenario, ['message', 'origin_database'], null), 0), -1);
 });
 
 test('what the page can show is a scenario, right or wrong', () => {

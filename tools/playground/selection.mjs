@@ -54,6 +54,14 @@ export function moved(selection, { key, shiftKey, ctrlKey, metaKey }, size) {
     return shiftKey ? extendedTo(selection, ...target) : at(...target);
 }
 
+/** The next (`step` 1) or previous (-1) cell in reading order, among the columns from `first` on. Null at either end of the grid. */
+export function tabbed({ row, column }, step, size, first) {
+    const next = column + step;
+    if (next >= first && next < size.columns) return at(row, next);
+    if (row + step < 0 || row + step >= size.rows) return null;
+    return at(row + step, step > 0 ? first : size.columns - 1);
+}
+
 /** The selection in a grid that has become smaller. */
 export function within(selection, { rows, columns }) {
     return {

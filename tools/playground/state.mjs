@@ -15,8 +15,8 @@ export const begin = (scenario, title = null) => ({
 /** A golden case to start from. */
 export const beginWith = ({ id, title, scenario }) => begin(scenario, `${id.slice(0, id.lastIndexOf('/'))}: ${title}`);
 
-/** Choices of one scenario may not be choices of another. */
-export const withScenario = (state, scenario) => ({ ...state, scenario, assumed: {}, picks: [] });
+/** The title and the choices of one scenario may not apply to another. */
+export const withScenario = (state, scenario) => ({ ...state, scenario, title: null, assumed: {}, picks: [] });
 
 export const withMessage = (state, scenario) => ({
     ...withScenario(state, scenario),

@@ -1,11 +1,12 @@
 // The instance: its databases with their routing tables, and what it knows beside them.
-import { CheckField, LinesField, TextField, problemAt } from './fields.mjs';
+import { useRef } from 'preact/hooks';
+import { CheckField, LinesField, TextField, messagesAt } from './fields.mjs';
 import { RoutesGrid } from './grid.mjs';
 import { html, marked } from './html.mjs';
 import { notesOf } from './notes.mjs';
 import { pointer, put } from './pointer.mjs';
 import { RuleName } from './rules.mjs';
-import { addDatabase, databasesOf, removeDatabase, renameDatabase, routesOf, withRoutes } from './scenario.mjs';
+import { addDatabase, databasesOf, removeDatabase, renameDatabase, routesOf, senderIndex, withRoutes } from './scenario.mjs';
 import { fatesIn, tablesOf } from './way.mjs';
 import { mentionedRules } from './words.mjs';
 
@@ -26,7 +27,7 @@ function Fate({ name, fate, ruleTexts, inScope, isKnown }) {
     </p>`;
 }
 
-function DatabaseSection({ scenario, index, findings, problem, way, ruleTexts, linked, onLink, onChange }) {
+function DatabaseSection({ scenario, index, isSender, findings, problems, way, ruleTexts, linked, onLink, onChange }) {
     const database = databasesOf(scenario)[index];
     const place = (...steps) => pointer('instance', 'databases', index, ...steps);
     const set = (member, value) => onChange(put(scenario, ['instance', 'databases', index, member], value), place(member));
@@ -43,7 +44,7 @@ function DatabaseSection({ scenario, index, findings, problem, way, ruleTexts, l
             id=${gridId(index)}
             label=${`Routes of ${database.name}`}
             routes=${routesOf(database)}
-            notes=${notesOf(scenario, index, findings, problem)}
+            notes=${notesOf(scenario, index, findings, problems)}
             fates=${fates}
             linked=${linkedHere}
             onLink=${(route) => onLink(route === null ? null : { table: database.name, route })}
@@ -57,14 +58,14 @@ function DatabaseSection({ scenario, index, findings, problem, way, ruleTexts, l
                 required
                 value=${database.name}
                 place=${place('name')}
-                problem=${problem}
-                onChange=${(name) => onChange(renameDatabase(scenario, index, name), place('name'))}
+                problems=${problems}
+                onChange=${(name) => onChange(renameDatabase(scenario, index, name, isSender), place('name'))}
             />
             <${TextField}
                 label="service_broker_guid"
                 value=${database.service_broker_guid}
                 place=${place('service_broker_guid')}
-                problem=${problem}
+                problems=${problems}
                 hint="none"
                 onChange=${(value) => set('service_broker_guid', value)}
             />
@@ -72,7 +73,7 @@ function DatabaseSection({ scenario, index, findings, problem, way, ruleTexts, l
                 label="Services"
                 value=${database.services}
                 place=${place('services')}
-                problem=${problem}
+                problems=${problems}
                 hint="none"
                 onChange=${(value) => set('services', value)}
             />
@@ -86,7 +87,7 @@ function DatabaseSection({ scenario, index, findings, problem, way, ruleTexts, l
         <button
             type="button"
             class="plain remove"
-            onClick=${() => onChange(removeDatabase(scenario, index), null)}
+            onClick=${() => onChange(removeDatabase(scenario, index, isSender), null)}
             aria-label=${`Remove database ${database.name}`}
         >
             Remove database
@@ -95,31 +96,34 @@ function DatabaseSection({ scenario, index, findings, problem, way, ruleTexts, l
 }
 
 /** The indexes of the databases, beginning with the one whose routing table is searched first. */
-function searchedFirst(scenario) {
+function searchedFirst(scenario, sender) {
     const databases = databasesOf(scenario);
-    const first = databases.findIndex(({ name }) => name === (scenario.message.origin_database ?? 'msdb'));
+    const first = sender >= 0 ? sender : databases.findIndex(({ name }) => name === 'msdb');
     const indexes = [...databases.keys()];
     return [...indexes.filter((index) => index === first), ...indexes.filter((index) => index !== first)];
 }
 
-export function InstanceView({ scenario, findings, problem, way, ruleTexts, linked, onLink, onChange }) {
+export function InstanceView({ scenario, findings, problems, way, ruleTexts, linked, onLink, onChange }) {
     const place = (member) => pointer('instance', member);
     const set = (member, value) => onChange(put(scenario, ['instance', member], value), place(member));
     const { is_message_forwarding_enabled: forwarding, addresses, pending_route_requests: pending } = scenario.instance;
-    const missing = problemAt(problem, '/instance/databases');
+    const sender = useRef(-1);
+    sender.current = senderIndex(scenario, sender.current);
     return html`<section class="instance" aria-labelledby="instance-heading">
         <h2 id="instance-heading">Routing tables</h2>
         <p class="aside" id="grid-help">
             Each grid is one database’s <code>sys.routes</code>. Type, paste rows, or press Enter to edit a cell; Ctrl+Delete removes rows.
+            Tab moves through the cells, and Ctrl+End skips to the last one.
         </p>
-        ${searchedFirst(scenario).map(
+        ${searchedFirst(scenario, sender.current).map(
             (index) =>
                 html`<${DatabaseSection}
                     key=${index}
-                    ...${{ scenario, index, findings, problem, way, ruleTexts, linked, onLink, onChange }}
+                    isSender=${index === sender.current}
+                    ...${{ scenario, index, findings, problems, way, ruleTexts, linked, onLink, onChange }}
                 />`,
         )}
-        ${missing && html`<p class="wrong">${missing.message}</p>`}
+        ${messagesAt(problems, '/instance/databases').map((message) => html`<p class="wrong">${message}</p>`)}
         <button type="button" class="add" onClick=${() => onChange(addDatabase(scenario), null)}>Add database</button>
         <div class="fields instance-fields">
             <${CheckField}
@@ -132,7 +136,7 @@ export function InstanceView({ scenario, findings, problem, way, ruleTexts, link
                 label="Addresses of this instance"
                 value=${addresses}
                 place=${place('addresses')}
-                problem=${problem}
+                problems=${problems}
                 hint="TCP://here.example:4022"
                 onChange=${(value) => set('addresses', value)}
             />
@@ -140,7 +144,7 @@ export function InstanceView({ scenario, findings, problem, way, ruleTexts, link
                 label="Pending route requests"
                 value=${pending}
                 place=${place('pending_route_requests')}
-                problem=${problem}
+                problems=${problems}
                 hint="service names"
                 onChange=${(value) => set('pending_route_requests', value)}
             />

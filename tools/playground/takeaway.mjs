@@ -39,10 +39,14 @@ function bare(outcome) {
     return Object.fromEntries(outcomeMembers.filter((name) => name in outcome).map((name) => [name, outcome[name]]));
 }
 
+/** The options that select the readings of the way that is shown, each with a leading space. */
+export function readingOptions(state) {
+    return Object.entries(readingsOfWay(state)).map(([id, answer]) => ` --reading ${id}=${answer}`).join('');
+}
+
 /** For a POSIX shell. */
 export function asCommandLine(state) {
-    const readings = Object.entries(readingsOfWay(state)).map(([id, answer]) => ` --reading ${id}=${answer}`);
-    return `cat > scenario.json <<'END'\n${asScenario(state)}END\nssbroute decide --explain${readings.join('')} scenario.json\n`;
+    return `cat > scenario.json <<'END'\n${asScenario(state)}END\nssbroute decide --explain${readingOptions(state)} scenario.json\n`;
 }
 
 /** The form in which the package ssbroute takes instances: one, with its message. */

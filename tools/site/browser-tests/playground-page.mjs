@@ -13,10 +13,10 @@ export async function openPlayground(browser, origin, { fragment = '', ...option
     await page.goto(`${origin}/${fragment}`);
     if (fragment === '') await page.getByRole('button', { name: 'Explore the rules' }).click();
     await page.locator('#answer').waitFor();
-    return { ...opened, ...actions(page) };
+    return { ...opened, ...explorerActions(page) };
 }
 
-function actions(page) {
+export function explorerActions(page) {
     const settled = () => page.locator('#answer[aria-busy=false]').waitFor();
     const outcomes = async (title) => {
         await settled();

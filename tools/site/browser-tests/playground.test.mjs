@@ -490,7 +490,7 @@ pageTest('the list of cases is searched', {}, async ({ page }) => {
 pageTest('everything is reached with the keyboard alone', {}, async ({ page, openDiagram }) => {
     await openDiagram();
     const reached = new Set();
-    for (let presses = 0; presses < 90; presses += 1) {
+    for (let presses = 0; presses < 130; presses += 1) {
         await page.keyboard.press('Tab');
         reached.add(await page.evaluate(() => document.activeElement.getAttribute('aria-label') ?? document.activeElement.textContent.trim()));
     }

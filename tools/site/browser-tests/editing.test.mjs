@@ -1,0 +1,162 @@
+// Editing in the playground's decision view: input is kept, and every invalid field says why.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { testOverHttpAndFromDisk } from './http-and-disk.mjs';
+import { explorerActions, program } from './playground-page.mjs';
+
+const sales = 'AdventureWorks2008R2';
+const c1 = 'The service does not exist: example 1 drops the message';
+
+function explorerTest(name, body) {
+    testOverHttpAndFromDisk(name, async (page) => {
+        const press = (label) => page.getByRole('button', { name: label }).click();
+        await press('Explore the rules');
+        const section = (database) => page.getByRole('region', { name: new RegExp(`^${database}( ?in scope)?$`, 'u') });
+        await body({ page, press, section, ...explorerActions(page) });
+    });
+}
+
+/** Waits until the control has a visible message that matches. */
+async function awaitMessage(page, control, pattern) {
+    const id = await control.and(page.locator('[aria-describedby]')).getAttribute('aria-describedby');
+    await page.locator(`[id="${id}"]`, { hasText: pattern }).waitFor();
+}
+
+explorerTest("the sender stays while its name passes through another database's", async ({ page, press, section, taken }) => {
+    const senderAfterTyping = async (database, name) => {
+        await section(database).getByLabel('Database', { exact: true }).selectText();
+        await page.keyboard.type(name, { delay: 10 });
+        return JSON.parse(await taken('As scenario')).message.origin_database;
+    };
+    await press('Add database');
+    await senderAfterTyping('Database1', 'Sales');
+    assert.equal(await senderAfterTyping(sales, 'SalesEU'), 'SalesEU');
+    assert.equal(await senderAfterTyping('Sales', 'SalesEUR'), 'SalesEU');
+});
+
+explorerTest('an export shows the option for a switched reading', async ({ page, press, load, permitted, taken }) => {
+    await load(c1);
+    await press('As scenario');
+    assert.doesNotMatch(await page.getByRole('dialog').textContent(), /--reading/u);
+    await press('Close');
+    await page.getByRole('group', { name: 'absent-service-outgoing' }).getByRole('radio', { name: 'drop' }).check();
+    assert.deepEqual(await permitted(), ['Dropped']);
+    for (const button of ['As scenario', 'As golden case']) {
+        const input = await taken(button);
+        await press(button);
+        const [, ...args] = (await page.getByRole('dialog').locator('code').textContent()).replace('FILE', '--json -').split(' ');
+        assert.deepEqual(JSON.parse(execFileSync(program, args, { input })).permitted, [{ outcome: 'drop' }], button);
+        await press('Close');
+    }
+});
+
+explorerTest('an edited case loses its title', async ({ page, press, load, settled, taken }) => {
+    await load(c1);
+    assert.ok((await taken('As golden case')).includes(c1));
+    await page.getByLabel('To service').fill('Other');
+    await settled();
+    assert.equal(await page.getByText(c1).count(), 0);
+    assert.ok(!(await taken('As golden case')).includes(c1));
+    await press('Undo');
+    await page.getByText(c1).waitFor();
+});
+
+explorerTest('a database with an invalid GUID can be removed or left', async ({ page, press, section, load, permitted }) => {
+    const addInvalid = async () => {
+        await press('Add database');
+        await section('Database1').getByLabel('service_broker_guid').fill('1234');
+        await page.getByText('No answer yet.').waitFor();
+    };
+    await addInvalid();
+    await press('Remove database Database1');
+    assert.match((await permitted())[0], /^Sent to/u);
+    await addInvalid();
+    await load(c1);
+    assert.deepEqual(await permitted(), ['Delayed']);
+});
+
+explorerTest('an edit survives a reload in the other view', async ({ page, press }) => {
+    await page.waitForURL(/#s=/u);
+    const unedited = page.url();
+    await page.getByLabel('To service').fill('Mine');
+    await page.waitForURL((url) => url.href !== unedited);
+    await press('Diagnose servers');
+    await page.waitForURL((url) => url.hash === '');
+    await page.reload();
+    await page.getByRole('heading', { name: 'The conversation is blocked' }).waitFor();
+    await press('Explore the rules');
+    assert.equal(await page.getByLabel('To service').inputValue(), 'Mine');
+});
+
+explorerTest('Tab moves through the cells, and leaves the grid after the last', async ({ page, section, cell, grid }) => {
+    const keys = async (...names) => {
+        for (const name of names) await page.keyboard.press(name);
+    };
+    const awaitFocus = (element) => element.and(page.locator(':focus')).waitFor();
+    await section(sales).getByRole('button', { name: 'Add route' }).click();
+    await keys('R', 'Tab', 'Tab', 'Tab', 'Tab');
+    await awaitFocus(cell(sales, 2, 'address'));
+    await keys('x', 'Tab', 'Tab');
+    await awaitFocus(cell(sales, 3, 'name'));
+    await keys('Shift+Tab');
+    await awaitFocus(cell(sales, 2, 'mirror_address'));
+    await keys('Control+End', 'Tab');
+    await awaitFocus(section(sales).getByRole('button', { name: 'Add route' }));
+    assert.equal(await grid(sales).getByRole('row').count(), 5);
+});
+
+explorerTest('"Time and sender" stays open when its fields are emptied', async ({ page, settled }) => {
+    await page.getByText('Time and sender').click();
+    const now = page.getByLabel('Now', { exact: true });
+    await now.fill('2');
+    await page.getByText('No answer yet.').waitFor();
+    await now.fill('');
+    await settled();
+    assert.ok(await now.isVisible());
+});
+
+explorerTest('all invalid fields have their messages at once', async ({ page, section, cell, permitted }) => {
+    const guid = '5fb8d92b-ed69-4c80-afbb-2aa6a7d3cb2d';
+    const fields = [
+        [section(sales).getByLabel('service_broker_guid'), '1234', /expected a GUID/u, ''],
+        [section('msdb').getByLabel('service_broker_guid'), '5678', /expected a GUID/u, ''],
+        [page.getByLabel('To broker identifier'), `${guid} `, /is not a GUID/u, guid],
+        [page.getByLabel('Addresses of this instance'), 'TCP://here:4022 ', /is not of the form/u, 'TCP://here:4022'],
+        [page.getByLabel('To service'), 'OrderParts ', /trailing space/u, 'OrderParts'],
+    ];
+    const cells = [
+        [cell(sales, 0, 'lifetime'), 'soon', /expected a time/u, 'NULL'],
+        [cell(sales, 1, 'address'), 'nowhere', /is not of the form/u, 'TCP://there:4022'],
+    ];
+    const enter = async (column) => {
+        for (const row of cells) {
+            await row[0].click();
+            await page.keyboard.type(row[column]);
+            await page.keyboard.press('Enter');
+        }
+        for (const row of fields) await row[0].fill(row[column]);
+    };
+    await fields[0][0].fill('1234');
+    await enter(1);
+    for (const [control, , pattern] of [...fields, ...cells]) await awaitMessage(page, control, pattern);
+    await enter(3);
+    assert.deepEqual(await permitted(), ['Sent to TCP://there:4022']);
+    await page.waitForFunction(() => document.querySelector('[aria-invalid=true]') === null);
+});
+
+explorerTest('a link to an unknown case says so', async ({ page, permitted }) => {
+    const address = page.url().split('#')[0];
+    await page.goto(`${address}#case=errata/none`);
+    await page.getByText('There is no case named “errata/none”. Nothing was changed.').waitFor();
+    assert.match((await permitted())[0], /^Sent to/u);
+    await page.goto('about:blank');
+    await page.goto(`${address}#case=errata/none`);
+    await page.getByText('There is no case named “errata/none”. The page shows an example instead.').waitFor();
+});
+
+explorerTest('pasted rows ignore blank lines and the row count', async ({ cell, paste, grid, permitted }) => {
+    await cell(sales, 2, 'name').click();
+    await paste('\r\nSecond\t1\t65540\tOrderParts\tNULL\tNULL\tTCP://second:4022\tNULL\r\n\r\n(1 row affected)\r\n');
+    assert.equal((await permitted())[1], 'Sent to TCP://second:4022');
+    assert.equal(await grid(sales).getByRole('row').count(), 5);
+});
