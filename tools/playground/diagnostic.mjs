@@ -21,14 +21,15 @@ function Fix({ statement, grade, instance, database, note, candidates, question 
     </div>`;
 }
 
-export function Diagnostic({ diagnostic: { id, severity, instance, location, message, notes = [], advice, fix }, children }) {
+/** `children` are controls that act on it. For a server that was not given, they replace the advice. */
+export function Diagnostic({ diagnostic: { id, severity, instance, location, address, message, notes = [], advice, fix }, children }) {
     const place = [severity, id, instance, location && `${location.file}:${location.line}`];
     return html`<div class="diagnostic">
         <p class="cause">${message}</p>
         <p class="aside">${place.filter(Boolean).join(' · ')}</p>
         ${notes.map((note) => html`<p>${note}</p>`)}
-        ${children || (!fix && html`<p>${advice}</p>`)}
-        ${fix && html`<${Fix} ...${fix} />`}
+        ${fix ? html`<${Fix} ...${fix} />` : !(address && children) && html`<p>${advice}</p>`}
+        ${children}
     </div>`;
 }
 

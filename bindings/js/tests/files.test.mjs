@@ -45,6 +45,20 @@ test('the forwarder drops the message before the fixes and forwards it afterward
     assert.deepEqual([atForwarder({}), atForwarder({ after_fixes: true })], ['drop', 'forward']);
 });
 
+test('scripts that each create an endpoint need server names', () => {
+    const unnamed = files.map(({ name, content }) => ({ name, content }));
+    for (const call of [where, lint, importSql]) assert.match(faultOf(() => call(unnamed)).message, /each create a Service Broker endpoint.*server field/u);
+});
+
+test('a fix is applied after the exports before it, whichever of them are named', () => {
+    const verdict = (...list) => where(list).answers[0].verdict;
+    for (const [sales, parts] of [[], ['SALES01'], [undefined, 'PARTS01'], ['SALES01', 'PARTS01']]) {
+        const exported = [guideFile('exports/sales01.json', sales), guideFile('exports/parts01.json', parts)];
+        const fix = { name: 'fix.sql', content: where(exported).script };
+        assert.deepEqual([verdict(...exported, fix), verdict(fix, ...exported)], ['arrives', 'blocked'], `${sales}, ${parts}`);
+    }
+});
+
 test('a malformed file is rejected with its location', () => {
     const locationOf = (file) => faultOf(() => where([files[0], file])).where;
     assert.equal(locationOf(null), '/1/name');

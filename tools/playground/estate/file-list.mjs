@@ -3,23 +3,28 @@ import { useState } from 'preact/hooks';
 import { Disclosure, Paged } from '../controls.mjs';
 import { html } from '../html.mjs';
 import { countText } from '../words.mjs';
+import { isProblemIn } from './diagnosis.mjs';
 import { editableText } from './local-files.mjs';
-import { folderOf, withChangedFiles, withServer, withoutFiles } from './state.mjs';
+import { AliasForm } from './missing-server.mjs';
+import { folderOf, withServer, withText, withoutAlias, withoutFiles } from './state.mjs';
+import { shownName } from './wording.mjs';
 
 /** A row for one file, or for all the files of a folder. */
 function Row({ title, detail, files, list: { estate, read, problem, onChange }, action, children }) {
     const names = files.map(({ name }) => name);
-    const detected = new Set(names.flatMap((name) => read.get(name)?.servers ?? []));
+    const detected = new Set(names.flatMap((name) => read.get(name) ?? []).flatMap((file) => (file.is_server_assumed ? [] : file.servers)));
     const [{ server }] = files;
     const assigned = ({ currentTarget: { value } }) => onChange(withServer(estate, names, value), `server ${title}`);
-    const isRejected = names.some((name) => problem?.where === name || problem?.where.startsWith(`${name}:`));
-    return html`<div class=${`file ${isRejected ? 'rejected' : ''}`} role="group" aria-label=${title}>
+    const hasProblem = problem && files.some((file) => isProblemIn(problem, file));
+    const [state, status] = !hasProblem ? ['', detail] : problem.isAboutServers ? ['asked', '? Which server is it for?'] : ['rejected', '✕ Could not be used'];
+    return html`<div class=${`file ${state}`} role="group" aria-label=${title}>
         <p class="file-name">
             <b>${title}</b>
+            ${files[0].isExample && html`<span class="badge">Example</span>`}
             ${action}
             <button type="button" class="plain" onClick=${() => onChange(withoutFiles(estate, names))}>Remove</button>
         </p>
-        <p class="aside">${isRejected ? '✕ Could not be used' : detail}</p>
+        <p class="aside">${status}</p>
         <label class="file-server">
             Server
             <input
@@ -38,7 +43,7 @@ function FileRow({ file, list }) {
     const [isEditing, setEditing] = useState(false);
     const { name, content } = file;
     const read = list.read.get(name);
-    const edited = ({ currentTarget: { value } }) => list.onChange(withChangedFiles(list.estate, [name], () => ({ content: value })), `text ${name}`);
+    const edited = ({ currentTarget: { value } }) => list.onChange(withText(list.estate, name, value), `text ${name}`);
     const edit = html`<button type="button" class="plain" aria-expanded=${isEditing} onClick=${() => setEditing(!isEditing)}>Edit</button>`;
     return html`<${Row} title=${name} detail=${read && (read.is_skipped ? read.read_as : `Read as ${read.read_as}`)} files=${[file]} list=${list} action=${edit}>
         ${isEditing &&
@@ -67,10 +72,10 @@ function entriesOf(files) {
     return [...entries];
 }
 
-export function FileList({ estate, diagnosis: { result, problem }, onChange }) {
+export function FileList({ estate, diagnosis: { result, problem, unusedAliases = [] }, onChange }) {
     const list = { estate, problem, onChange, read: new Map(result?.files.map((file) => [file.name, file])) };
-    const servers = new Set([...(result?.servers.map(({ name }) => name) ?? []), ...estate.files.map(({ server }) => server)]);
-    const without = (alias) => ({ ...estate, aliases: estate.aliases.filter((other) => other !== alias) });
+    const servers = new Set([...(result?.servers.map(shownName) ?? []), ...estate.files.map(({ server }) => server)]);
+    const whyUnused = new Map(unusedAliases.map(({ alias, reason }) => [alias, reason]));
     return html`<div class="files">
         <${Paged} items=${entriesOf(estate.files)} size=${8}>
             ${([title, files]) =>
@@ -80,10 +85,14 @@ export function FileList({ estate, diagnosis: { result, problem }, onChange }) {
         <//>
         ${estate.aliases.map(
             (alias) => html`<p class="file-name">
-                <span><b>${alias.host}</b> is another name for <b>${alias.server}</b></span>
-                <button type="button" class="plain" onClick=${() => onChange(without(alias))}>Remove</button>
+                <span>
+                    <b>${alias.host}</b> is another name for <b>${alias.server}</b>
+                    ${whyUnused.has(alias) && html` <span class="assumed">(not used: ${whyUnused.get(alias)})</span>`}
+                </span>
+                <button type="button" class="plain" onClick=${() => onChange(withoutAlias(estate, alias))}>Remove</button>
             </p>`,
         )}
+        ${result && html`<${Disclosure} summary="Add an alias">${() => html`<${AliasForm} servers=${result.servers} ...${{ estate, onChange }} />`}<//>`}
         <datalist id="server-names">${[...servers].map((name) => html`<option value=${name} />`)}</datalist>
     </div>`;
 }

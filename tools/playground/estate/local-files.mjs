@@ -1,4 +1,4 @@
-// Reads the files that the user chooses or drops. They are kept as bytes, because the library detects their encoding.
+// Reads the files that the user chooses or drops. They are kept as bytes, which the library decodes.
 
 const maxBytes = 256 * 2 ** 20;
 const isHidden = (path) => path.includes('/.');
@@ -12,7 +12,9 @@ async function readAll(found) {
     return Promise.all(visible.map(async ({ name, file }) => ({ name, content: new Uint8Array(await file.arrayBuffer()) })));
 }
 
-const byPath = (one, other) => (one.name < other.name ? -1 : 1);
+/** The order in which the library reads a folder: V2.sql comes before v10.sql. */
+const sortKey = ({ name }) => name.toLowerCase().replaceAll('/', '\0').replaceAll(/\d+/gu, (digits) => digits.padStart(20, '0'));
+const byPath = (one, other) => (sortKey(one) < sortKey(other) ? -1 : 1);
 
 export function chosenFiles(files) {
     const found = [...files].map((file) => ({ name: file.webkitRelativePath || file.name, file }));
@@ -47,16 +49,9 @@ export async function droppedFiles({ items, files }) {
     return readAll((await Promise.all(dropped.map(filesOfItem))).flat());
 }
 
-/** A file's content for the editor. */
+/** A file's content for the editor: UTF-8, unless it begins with a UTF-16 byte order mark. */
 export function editableText(content) {
     if (typeof content === 'string') return content;
-    const [first, second] = content;
-    if (first === 0xff || second === 0) return new TextDecoder('utf-16le').decode(content);
-    if (first === 0xfe || first === 0) return new TextDecoder('utf-16be').decode(content);
-    try {
-        return new TextDecoder('utf-8', { fatal: true }).decode(content);
-    } catch {
-        // Joined files can have UTF-8 byte order marks, which become these three letters.
-        return new TextDecoder('windows-1252').decode(content).replaceAll('\xEF\xBB\xBF', '');
-    }
+    const encoding = { 0xfffe: 'utf-16le', 0xfeff: 'utf-16be' }[content[0] * 256 + content[1]] ?? 'utf-8';
+    return new TextDecoder(encoding).decode(content);
 }

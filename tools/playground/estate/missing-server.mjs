@@ -4,30 +4,49 @@ import { Dialog } from '../fields.mjs';
 import { html } from '../html.mjs';
 import { Intake, useIntake } from './intake.mjs';
 import { withFiles } from './state.mjs';
+import { shownName } from './wording.mjs';
 
-export function MissingServer({ host, servers, estate, onChange }) {
+/** Without `host`, it asks for one. `children` come first. */
+export function AliasForm({ host, servers, estate, onChange, children }) {
+    const submitted = (event) => {
+        event.preventDefault();
+        const form = new FormData(event.currentTarget);
+        onChange({ ...estate, aliases: [...estate.aliases, { host: host ?? form.get('host').trim(), server: form.get('server') }] });
+        event.currentTarget.reset();
+    };
+    return html`<form class="tools missing" onSubmit=${submitted}>
+        ${children}
+        ${!host && html`<input name="host" aria-label="Alias" placeholder="HOST or HOST:PORT" required spellcheck=${false} />`}
+        <label>
+            ${host && `or ${host} `}is another name for${' '}
+            <select name="server" required>
+                <option value="">choose a server</option>
+                ${servers.map(shownName).map((name) => html`<option value=${name}>${name}</option>`)}
+            </select>
+        </label>
+        <button>Add alias</button>
+    </form>`;
+}
+
+function MissingServer({ host, servers, estate, onChange }) {
     const [isAdding, setAdding] = useState(false);
     const intake = useIntake((files) => {
         setAdding(false);
-        onChange(withFiles({ ...estate, isExample: false }, files.map((file) => ({ ...file, server: host }))));
+        onChange(withFiles(estate, files.map((file) => ({ ...file, server: host }))));
     });
-    const aliased = (event) => {
-        event.preventDefault();
-        onChange({ ...estate, aliases: [...estate.aliases, { host, server: new FormData(event.currentTarget).get('server') }] });
-    };
-    return html`<form class="tools missing" onSubmit=${aliased}>
+    return html`<${AliasForm} ...${{ host, servers, estate, onChange }}>
             <button type="button" class="main" onClick=${() => setAdding(true)}>Add this server</button>
-            <label>
-                or this is another name for${' '}
-                <select name="server" required>
-                    <option value="">choose a server</option>
-                    ${servers.map(({ name }) => html`<option value=${name}>${name}</option>`)}
-                </select>
-            </label>
-            <button>Add alias</button>
-        </form>
+        <//>
         ${isAdding &&
         html`<div ...${intake.dropTarget}>
             <${Dialog} title=${`Add ${host}`} onClose=${() => setAdding(false)}><${Intake} intake=${intake} /><//>
         </div>`}`;
+}
+
+/** An offer for each server that the diagnostic or its fix says was not given. */
+export function MissingServers({ diagnostic: { address, message, notes = [], fix }, result, estate, onChange }) {
+    const { servers, unknown_hosts: hosts } = result;
+    const words = [message, ...notes, fix?.note ?? ''].filter((text) => text.includes('not given')).flatMap((text) => text.split(/[.,;]?(?: |$)/u));
+    const missing = new Set([address, ...words].filter((word) => Object.hasOwn(hosts, word)).map((word) => hosts[word]));
+    return [...missing].map((host) => html`<${MissingServer} key=${host} ...${{ host, servers, estate, onChange }} />`);
 }

@@ -1,15 +1,22 @@
 // Forms that ask for the message, the server of each file, and the import options.
 import { Paged } from '../controls.mjs';
-import { CheckField, TextField } from '../fields.mjs';
+import { CheckField, LinesField, TextField } from '../fields.mjs';
 import { html } from '../html.mjs';
+import { guidWarning, spaceWarning, warningsAt } from '../problems.mjs';
+import { linesOf, listOf } from '../values.mjs';
 import { listText } from '../words.mjs';
-import { suggestedServers, withOptions, withServer } from './state.mjs';
+import { serverGroups, withOptions, withServer } from './state.mjs';
 
-export function OptionsForm({ estate, onChange }) {
+export function OptionsForm({ ssbroute, estate, diagnosis: { optionProblems = [] }, onChange }) {
     const { options } = estate;
+    const problems = [
+        ...optionProblems,
+        ...['to', 'from_service', 'database'].flatMap((name) => warningsAt(name, spaceWarning(options[name]))),
+        ...warningsAt('identifier', options.identifier !== '' && guidWarning(ssbroute, options.identifier)),
+    ];
     const set = (name, value) => onChange(withOptions(estate, { [name]: value }), name);
     const field = (name, label, hint) =>
-        html`<${TextField} required ...${{ label, hint }} place=${name} value=${options[name]} onChange=${(value) => set(name, value)} />`;
+        html`<${TextField} required ...${{ label, hint, problems }} place=${name} value=${options[name]} onChange=${(value) => set(name, value)} />`;
     return html`<section class="stack" aria-labelledby="question-heading">
         <h2 id="question-heading">Message</h2>
         ${field('to', 'To service', 'all messages in the files')}
@@ -23,10 +30,14 @@ export function OptionsForm({ estate, onChange }) {
             <div class="stack">
                 ${field('database', 'Default database', 'for files that name none')}
                 ${field('now', 'Time (UTC)', 'now, or 2026-01-01T00:00:00Z')}
-                <div class="field">
-                    <label for="variables">SQLCMD variables, one NAME=VALUE per line</label>
-                    <textarea id="variables" rows="2" value=${options.variables} onInput=${(event) => set('variables', event.currentTarget.value)}></textarea>
-                </div>
+                <${LinesField}
+                    label="SQLCMD variables"
+                    hint="NAME=VALUE"
+                    place="variables"
+                    value=${listOf(options.variables)}
+                    problems=${problems}
+                    onChange=${(lines) => set('variables', linesOf(lines))}
+                />
                 <${CheckField}
                     label="Lenient: accept invalid statements and skip unreadable rows"
                     checked=${estate.isLenient}
@@ -37,28 +48,39 @@ export function OptionsForm({ estate, onChange }) {
     </section>`;
 }
 
-export function WhichServer({ estate, files, onChange }) {
-    const unnamed = files.filter((file) => file.is_server_assumed);
-    const names = unnamed.map(({ name }) => name);
-    const suggested = suggestedServers(names);
-    const separate = () => onChange(names.reduce((changed, name) => withServer(changed, [name], suggested.get(name)), estate));
-    const together = (event) => {
-        event.preventDefault();
-        // Also move the exports that were merged into the same server as the scripts.
-        const companions = files.filter(({ servers }) => servers.length === 1 && servers[0] === unnamed[0].servers[0]).map(({ name }) => name);
-        onChange(withServer(estate, [...names, ...companions], new FormData(event.currentTarget).get('host')));
-    };
+const hostField = (label, name) =>
+    html`<label class="file-server">${label} <input name=${name} required pattern="\\S+" list="server-names" spellcheck=${false} /></label>`;
+
+const formHandler = (handle) => (event) => {
+    event.preventDefault();
+    handle(new FormData(event.currentTarget));
+};
+
+/** `names` are the files that need a server. `companions` are exports that were taken to describe the same one. */
+export function WhichServer({ estate, reason, names, companions = [], onChange }) {
+    const groups = serverGroups(names);
+    const assign = (hostOf) => onChange(groups.reduce((changed, group) => withServer(changed, group.names, hostOf(group) ?? ''), estate));
+    const hosts = groups.map(({ host }) => host);
     return html`<div class="headline">
         <h2>Which server does each file belong to?</h2>
-        <p>These files do not name a server: ${listText(names)}. Enter each server’s real host name in the file list. Fixes use these names.</p>
-        <p class="tools">
-            If the files are named after their hosts:
-            <button type="button" onClick=${separate}>Separate servers: ${listText([...new Set(suggested.values())])}</button>
-        </p>
-        <form class="tools" onSubmit=${together}>
-            <label class="file-server">Or one host for all <input name="host" required list="server-names" spellcheck=${false} /></label>
-            <button>All on one server</button>
-        </form>
+        <p>${reason}</p>
+        ${groups.length > 0 &&
+        html`<form class="stack hosts" onSubmit=${formHandler((form) => assign(({ path }) => form.get(path)))}>
+            <p>Enter the host name that routes use for each server. Fixes use these names.</p>
+            <${Paged} items=${groups} size=${6}>${({ path }) => html`<div key=${path}>${hostField(`Host of ${path}`, path)}</div>`}<//>
+            <p><button class="main">Use these host names</button></p>
+        </form>`}
+        ${groups.length > 1 &&
+        html`${hosts.every(Boolean) &&
+            new Set(hosts).size === hosts.length &&
+            html`<p class="tools">
+                If the files are named after their hosts:
+                <button type="button" onClick=${() => assign(({ host }) => host)}>Separate servers: ${listText(hosts)}</button>
+            </p>`}
+            <form class="tools" onSubmit=${formHandler((form) => onChange(withServer(estate, [...names, ...companions], form.get('host'))))}>
+                ${hostField('Or one host for all', 'host')}
+                <button>All on one server</button>
+            </form>`}
     </div>`;
 }
 

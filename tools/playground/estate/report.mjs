@@ -5,7 +5,7 @@ import { Caveats, Diagnostic, hasVerifiedFix } from '../diagnostic.mjs';
 import { html } from '../html.mjs';
 import { countText, listText } from '../words.mjs';
 import { MapView } from './map.mjs';
-import { MissingServer } from './missing-server.mjs';
+import { MissingServers } from './missing-server.mjs';
 
 /** Worst first. */
 const verdicts = {
@@ -83,14 +83,13 @@ export function Report({ ssbroute, estate, diagnosis: { result, where }, onChang
         setChosen({ result, variant: next });
         top.current.firstElementChild.scrollIntoView({ block: 'nearest' });
     };
-    const { answers, groups, servers, script, unknown_hosts: hosts } = result;
+    const { answers, groups, script } = result;
     const diagnostics = answers.flatMap((answer) => answer.diagnostics);
     // If any messages are waiting, the groups omit conversations that appear only in a script.
     const grouped = new Set(groups.flatMap((group) => group.answers));
     const notWaiting = answers.filter((_, index) => !grouped.has(index));
     const isPreview = variant?.after_fixes;
-    const offerFor = ({ address }) =>
-        Object.hasOwn(hosts, address) && html`<${MissingServer} key=${address} host=${hosts[address]} ...${{ servers, estate, onChange }} />`;
+    const offerFor = (diagnostic) => html`<${MissingServers} ...${{ diagnostic, result, estate, onChange }} />`;
 
     return html`<div class="stack" ref=${top}>
             <${Verdict} answers=${shown.answers} isPreview=${isPreview}>

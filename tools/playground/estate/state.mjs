@@ -1,25 +1,25 @@
-// The state of the estate view: files ({name, server, content}) and the options of `where`, as typed.
+// The state of the estate view: files ({name, server, content, isExample}) and the options of `where`, as typed.
 
 export const emptyEstate = {
     files: [],
     aliases: [],
     options: { to: '', from: '', from_service: '', identifier: '', database: '', variables: '', now: '' },
     isLenient: false,
-    isExample: false,
 };
 
-/** The user's first files replace the example. A file never replaces another one, even of the same name. */
+/** A file never replaces another one, even of the same name. */
 export function withFiles(estate, added) {
-    const base = estate.isExample ? emptyEstate : estate;
-    const names = new Set(base.files.map(({ name }) => name));
+    const names = new Set(estate.files.map(({ name }) => name));
     const renamed = added.map((file) => {
         let { name } = file;
         for (let copy = 2; names.has(name); copy += 1) name = numbered(file.name, copy);
         names.add(name);
         return { server: '', ...file, name };
     });
-    return { ...base, files: [...base.files, ...renamed] };
+    return { ...estate, files: [...estate.files, ...renamed] };
 }
+
+export const withoutExample = (estate) => ({ ...estate, files: estate.files.filter(({ isExample }) => !isExample) });
 
 /** Files in a folder refer to each other by name, so a duplicate is numbered on its folder instead. */
 const numbered = (name, copy) => name.replace(name.includes('/') ? /(?=\/)/u : /(?=\.[^.]*$)|$/u, ` (${copy})`);
@@ -29,38 +29,49 @@ export const folderOf = ({ name }) => name.match(/^[^/]*(?=\/)/u)?.[0];
 
 export const pastedFile = (content) => ({ name: 'Pasted text', content });
 
-/** Applies `change`, a function of a file, to the named files. */
-export function withChangedFiles(estate, names, change) {
-    const files = estate.files.map((file) => (names.includes(file.name) ? { ...file, ...change(file) } : file));
-    return { ...estate, files, isExample: false };
+function withChangedFiles(estate, names, change) {
+    return { ...estate, files: estate.files.map((file) => (names.includes(file.name) ? { ...file, ...change } : file)) };
 }
+
+/** An example file that was edited is the user's own. */
+export const withText = (estate, name, content) => withChangedFiles(estate, [name], { content, isExample: false });
 
 /** Assigns files to a server. Assigning a database project also assigns the files in its directory. */
 export function withServer(estate, names, server) {
     const directories = names.flatMap((name) => name.match(/^(.*\/)[^/]*\.sqlproj$/iu)?.[1] ?? []);
     const members = estate.files.map(({ name }) => name).filter((name) => directories.some((directory) => name.startsWith(directory)));
-    return withChangedFiles(estate, [...names, ...members], () => ({ server }));
+    return withChangedFiles(estate, [...names, ...members], { server });
 }
 
-export const withoutFiles = (estate, names) => ({
-    ...estate,
-    files: estate.files.filter(({ name }) => !names.includes(name)),
-    isExample: false,
-});
+export const withoutFiles = (estate, names) => ({ ...estate, files: estate.files.filter(({ name }) => !names.includes(name)) });
+
+export const withoutAlias = (estate, alias) => ({ ...estate, aliases: estate.aliases.filter((other) => other !== alias) });
 
 export const withOptions = (estate, options) => ({ ...estate, options: { ...estate.options, ...options } });
 
-/** Suggests a server name for each file: the first path segment in which the files differ, without the extension. */
-export function suggestedServers(names) {
-    const paths = names.map((name) => name.replace(/\.[^./]*$/u, '').split('/'));
-    const depth = paths[0].findIndex((part, index) => paths.some((path) => path[index] !== part));
-    return new Map(names.map((name, index) => [name, paths[index][depth] ?? name]));
+/**
+ * Groups files that may be for different servers by the first path segment in which they differ. Returns [{path, names, host}].
+ * `host` is that segment without its extension, if that can be a host name. The page's own labels, such as "Pasted text" and
+ * "routes (2)", cannot.
+ */
+export function serverGroups(names) {
+    const paths = names.map((name) => name.split('/'));
+    const depth = paths[0]?.findIndex((part, index) => paths.some((path) => path[index] !== part));
+    if (depth === -1) return [{ path: names[0], names }];
+    const groups = new Map();
+    for (const parts of paths) {
+        const path = parts.slice(0, depth + 1).join('/');
+        const stem = depth === parts.length - 1 ? parts[depth].replace(/\.[^.]*$/u, '') : parts[depth];
+        if (!groups.has(path)) groups.set(path, { path, names: [], host: /^[\p{L}\d][\p{L}\d_.-]*$/u.test(stem) ? stem : undefined });
+        groups.get(path).names.push(parts.join('/'));
+    }
+    return [...groups.values()];
 }
 
 const isText = (value) => typeof value === 'string';
 
 /** Pasted and edited files exist only in the page. */
-export const hasUnsavedText = ({ files, isExample }) => !isExample && files.some(({ content }) => isText(content));
+export const hasUnsavedText = ({ files }) => files.some(({ content, isExample }) => !isExample && isText(content));
 
 /** The estate as JSON, for a share link. */
 export function toShared(estate) {
@@ -69,7 +80,7 @@ export function toShared(estate) {
     return { ...estate, files };
 }
 
-/** Throws if the link does not hold an estate. */
+/** Throws if the link does not hold an estate. Links from before 0.11.0 have one `isExample` for all files. */
 export function fromShared({ files, aliases, options, isLenient, isExample }) {
     const texts = [
         ...files.flatMap(({ name, server, text, bytes }) => [name, server, text ?? bytes]),
@@ -78,10 +89,13 @@ export function fromShared({ files, aliases, options, isLenient, isExample }) {
     ];
     if (!texts.every(isText)) throw new Error('this link holds no estate');
     return {
-        files: files.map(({ text, bytes, ...file }) => ({ ...file, content: text ?? Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)) })),
+        files: files.map(({ text, bytes, ...file }) => ({
+            ...(isExample === true && { isExample }),
+            ...file,
+            content: text ?? Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)),
+        })),
         aliases,
         options: { ...emptyEstate.options, ...options },
         isLenient: isLenient === true,
-        isExample: isExample === true,
     };
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { emptyEstate, fromShared, suggestedServers, toShared, withChangedFiles, withFiles, withServer } from './state.mjs';
+import { emptyEstate, fromShared, serverGroups, toShared, withFiles, withServer, withText, withoutExample } from './state.mjs';
 
 const named = (...names) => names.map((name) => ({ name, content: '' }));
 const namesIn = ({ files }) => files.map(({ name }) => name);
@@ -11,11 +11,15 @@ test('files and folders with the same name are all kept', () => {
     assert.deepEqual(namesIn(twice).slice(3), ['routes (2).sql', 'Pasted text (2)', 'db.v1 (2)/a.sql']);
 });
 
-test('new files replace the example, unless it was edited', () => {
-    const example = { ...withFiles(emptyEstate, named('example.sql')), isExample: true };
-    assert.deepEqual(namesIn(withFiles(example, named('mine.sql'))), ['mine.sql']);
-    const edited = withChangedFiles(example, ['example.sql'], () => ({ content: 'USE Mine' }));
-    assert.deepEqual(namesIn(withFiles(edited, named('mine.sql'))), ['example.sql', 'mine.sql']);
+test("only an example file that was edited is the user's", () => {
+    const example = withFiles(emptyEstate, named('a.sql', 'b.sql').map((file) => ({ ...file, isExample: true })));
+    assert.deepEqual(namesIn(withoutExample(withServer(example, ['a.sql'], 'host'))), []);
+    assert.deepEqual(namesIn(withoutExample(withText(example, 'a.sql', 'USE Mine'))), ['a.sql']);
+});
+
+test('an earlier link to the example opens as the example', () => {
+    const shared = { ...toShared(withFiles(emptyEstate, named('a.sql'))), isExample: true };
+    assert.deepEqual(namesIn(withoutExample(fromShared(shared))), []);
 });
 
 test('a project moves to a server with its files', () => {
@@ -23,11 +27,13 @@ test('a project moves to a server with its files', () => {
     assert.deepEqual(withServer(estate, ['db/A/A.sqlproj'], 'one').files.map(({ server }) => server), ['one', 'one', '']);
 });
 
-test('servers are suggested by file or by folder', () => {
-    const suggested = (...names) => [...suggestedServers(names).values()];
-    assert.deepEqual(suggested('sales.example.sql', 'parts.sql'), ['sales.example', 'parts']);
-    assert.deepEqual(suggested('prod/a/1.sql', 'prod/a/2.sql', 'prod/b/1.sql'), ['a', 'a', 'b']);
-    assert.deepEqual(suggested('a.sql', 'a.txt'), ['a.sql', 'a.txt']);
+test("hosts are suggested by file or by folder, but never by the page's own labels", () => {
+    const hosts = (...names) => serverGroups(names).map(({ host }) => host);
+    assert.deepEqual(hosts('sales.example.sql', 'parts.sql'), ['sales.example', 'parts']);
+    assert.deepEqual(hosts('prod/a.x/1.sql', 'prod/a.x/2.sql', 'prod/b/1.sql'), ['a.x', 'b']);
+    assert.deepEqual(hosts('Pasted text', 'a.sql', 'a (2).sql'), [undefined, 'a', undefined]);
+    assert.deepEqual(hosts('a.sql'), [undefined]);
+    assert.deepEqual(hosts(), []);
 });
 
 test('text and bytes survive sharing, and other data is rejected', () => {

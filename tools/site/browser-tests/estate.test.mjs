@@ -1,77 +1,21 @@
 // The playground's estate view, opened from file:// and compared with the command line.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join, resolve } from 'node:path';
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join, resolve } from 'node:path';
 import { after, before, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import { launch, openPage, seriousFindings } from './browser.mjs';
-import { pageFolder, program } from './playground-page.mjs';
+import { estateActions, exportOf, folder, read, write } from './estate-page.mjs';
+import { pageFolder } from './playground-page.mjs';
 
 const pageFile = resolve(pageFolder, 'index.html');
 const skip = existsSync(pageFile) ? false : 'the site is not built: ./dev site';
-const folder = mkdtempSync(join(tmpdir(), 'estate-'));
-cpSync(new URL('../../../docs/guide', import.meta.url), folder, { recursive: true });
 
 let browser;
 before(async () => {
     if (!skip) browser = await launch();
 });
-after(async () => {
-    await browser?.close();
-    rmSync(folder, { recursive: true });
-});
-
-const read = (name) => readFileSync(resolve(folder, name), 'utf8');
-
-function write(name, content) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), content);
-    return name;
-}
-
-function actions(page) {
-    const settled = () => page.locator('#answer[aria-busy=false]').waitFor();
-    const row = (name) => page.getByRole('group', { name, exact: true });
-    const press = (name) => page.getByRole('button', { name }).click();
-    const saved = async (button) => {
-        const [download] = await Promise.all([page.waitForEvent('download'), press(button)]);
-        return read(await download.path());
-    };
-    return {
-        page,
-        row,
-        press,
-        saved,
-        heading: (name) => page.getByRole('heading', { name }).waitFor(),
-        choose: async (...names) => {
-            await page.getByLabel('Choose files').setInputFiles(names.map((name) => join(folder, name)));
-            await page.getByText('Your own files will replace these').waitFor({ state: 'detached' });
-            await row(names[0]).waitFor();
-            await settled();
-        },
-        paste: (text) =>
-            page.getByLabel('Paste an export').evaluate((box, pasted) => {
-                const clipboardData = new DataTransfer();
-                clipboardData.setData('text/plain', pasted);
-                box.dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }));
-            }, text),
-        assertSameAsCommand: async (...args) => {
-            const where = (...options) => execFileSync(resolve(program), ['where', ...options, ...args], { cwd: folder, encoding: 'utf8' });
-            const [first] = where('--json').split('\n');
-            const script = where('--fix', '-');
-            const { verdict, diagnostics } = JSON.parse(first);
-            assert.equal(verdict, 'blocked');
-            await settled();
-            assert.deepEqual(await page.locator('.group .cause').allTextContents(), diagnostics.map(({ message }) => message));
-            assert.equal(await page.locator('.script').textContent(), script);
-            assert.equal(await saved('Save script'), script);
-            assert.equal(await saved('SVG'), where('--diagram', '-'));
-            assert.equal(await page.locator('.arrives').count(), 0);
-        },
-    };
-}
+after(() => browser?.close());
 
 function estateTest(name, body, options = {}) {
     test(name, { skip }, async (t) => {
@@ -79,21 +23,8 @@ function estateTest(name, body, options = {}) {
         const { page, errors, foreign, close } = await openPage(browser, address.origin, { viewport: { width: 1440, height: 1000 }, ...options });
         t.after(close);
         await page.goto(address.href);
-        await body(actions(page));
+        await body(estateActions(page));
         assert.deepEqual([...errors, ...foreign], []);
-    });
-}
-
-/** The result of the collection query for a server with one service and only the default routes. */
-function exportOf(machine, database, service, queue = []) {
-    const names = ['msdb', database];
-    const guid = (name) => `${Buffer.from(machine[0] + name).toString('hex', 0, 4)}-1111-4111-8111-111111111111`;
-    return JSON.stringify({
-        'sys.databases': names.map((name) => ({ name, service_broker_guid: guid(name), is_broker_enabled: true })),
-        'sys.service_broker_endpoints': [{ machine_name: machine, port: 4022, state_desc: 'STARTED', is_message_forwarding_enabled: false }],
-        'sys.routes': names.map((name) => ({ database_name: name, name: 'AutoCreatedLocal', address: 'LOCAL' })),
-        'sys.services': [{ database_name: 'msdb' }, { database_name: database, name: service, contracts: 1 }],
-        'sys.transmission_queue': queue.map((to) => ({ database_name: database, from_service_name: service, to_service_name: to })),
     });
 }
 
@@ -211,7 +142,7 @@ estateTest('a missing server is added, or declared an alias', async ({ page, row
 estateTest('an error clears the answer and marks the file', async ({ page, row, heading }) => {
     await row('edge.sql').getByRole('button', { name: 'Edit' }).click();
     await page.getByLabel('Text of edge.sql').fill('{"instances": 7}');
-    await heading('The input cannot be used');
+    await heading('edge.sql cannot be used');
     assert.equal(await page.locator('.map, .group, .script').count(), 0);
     assert.match(await row('edge.sql').textContent(), /Could not be used/u);
 });

@@ -1,0 +1,215 @@
+// How the playground's estate view treats its input: the order and the servers of files, the example, and invalid files and options.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { join, resolve } from 'node:path';
+import { estateActions, exportOf, folder, read, write } from './estate-page.mjs';
+import { testOverHttpAndFromDisk } from './http-and-disk.mjs';
+import { program } from './playground-page.mjs';
+
+const question = 'Which server does each file belong to?';
+const [sales01, parts01] = ['exports/sales01.json', 'exports/parts01.json'];
+
+const estateTest = (name, body) => testOverHttpAndFromDisk(name, (page) => body(estateActions(page)));
+const where = (...args) => execFileSync(resolve(program), ['where', ...args], { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
+const fileNames = (page) => page.locator('.file .file-name b').allTextContents();
+
+async function addServer({ page, press }, file) {
+    await press('Add this server');
+    await page.getByRole('dialog').getByLabel('Choose files').setInputFiles(join(folder, file));
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+estateTest('the saved fix is applied after a server that was added', async (actions) => {
+    const { choose, heading, saved } = actions;
+    await choose(sales01);
+    await addServer(actions, parts01);
+    await heading('The conversation is blocked');
+    await choose(write('saved-fix.sql', await saved('Save script')));
+    await heading('The message arrives');
+});
+
+const headlines = { arrives: 'The message arrives', blocked: 'The conversation is blocked', 'cannot-tell': 'Cannot tell from these files' };
+
+estateTest('verdicts are those of `ssbroute where` in any order, with and without server names', async ({ page, choose, row, press, settled }) => {
+    write('fix.sql', where('--fix', '-', sales01, parts01));
+    const verdicts = new Set();
+    const assertVerdict = async (args, servers) => {
+        const { verdict, diagnostics } = JSON.parse(where('--json', ...args).split('\n')[0]);
+        await settled();
+        const label = `${args.join(' ')} with ${JSON.stringify(servers)}`;
+        assert.equal(await page.locator('#answer h2').first().textContent(), headlines[verdict], label);
+        assert.equal(await page.locator('.group .cause').count(), diagnostics.length, label);
+        verdicts.add(verdict);
+    };
+    const name = async (servers) => {
+        for (const [file, server] of Object.entries(servers)) await row(file).getByLabel('Server').fill(server);
+    };
+
+    const exportNames = [{}, { 'parts01.json': 'PARTS01' }, { 'sales01.json': 'SALES01' }, { 'parts01.json': '' }];
+    for (const files of [[sales01, parts01], [sales01, parts01, 'fix.sql'], [parts01, sales01, 'fix.sql'], [sales01, 'fix.sql', parts01], ['fix.sql', parts01, sales01]]) {
+        await press('Clear all');
+        await choose(...files);
+        for (const servers of exportNames) {
+            await name(servers);
+            await assertVerdict(files, servers);
+        }
+    }
+
+    const hosts = { 'sales-by-edge.sql': 'sales.example', 'edge.sql': 'edge.example', 'parts.sql': 'parts.example' };
+    for (const files of [Object.keys(hosts), Object.keys(hosts).reverse(), ['parts.sql', 'sales-by-edge.sql']]) {
+        const servers = Object.fromEntries(files.map((file) => [file, hosts[file]]));
+        await press('Clear all');
+        await choose(...files);
+        await name(servers);
+        await assertVerdict(files.map((file) => `--instance=${hosts[file]}=${file}`), servers);
+    }
+    assert.deepEqual([...verdicts].sort(), Object.keys(headlines));
+});
+
+estateTest("naming an export does not silently move its script to another server", async ({ page, choose, row, press, heading }) => {
+    const script = write('local.sql', "USE Shop; CREATE SERVICE Stock ON QUEUE Q ([DEFAULT]);");
+    await choose(write('shop.json', exportOf('SHOP01', 'Shop', 'Orders', ['Stock'])), script);
+    const verdict = await page.locator('.group .verdict').textContent();
+    await row('shop.json').getByLabel('Server').fill('SHOP01');
+    await heading(question);
+    await page.getByLabel('Host of local.sql').fill('SHOP01');
+    await press('Use these host names');
+    assert.equal(await page.locator('.group .verdict').textContent(), verdict);
+});
+
+estateTest('pasted text needs a host name', async ({ page, paste, choose, row, press, heading }) => {
+    await paste(read('sales.sql'));
+    await row('Pasted text').waitFor();
+    await choose('parts.sql');
+    await heading(question);
+    assert.equal(await page.getByRole('button', { name: 'Separate servers' }).count(), 0);
+    await page.getByLabel('Host of Pasted text').fill('sales.example');
+    await page.getByLabel('Host of parts.sql').fill('parts.example');
+    await press('Use these host names');
+    assert.match(await page.locator('.script').textContent(), /ADDRESS = 'TCP:\/\/sales\.example:4022'/u);
+});
+
+estateTest("a project beside another server's export gets a question", async ({ page, choose, row, press, heading, assertSameAsCommand }) => {
+    await page.getByLabel('Choose a folder').setInputFiles(join(folder, 'Sales'));
+    await row('Sales/').waitFor();
+    await choose(parts01);
+    await heading(question);
+    assert.equal(await row('Sales/').getByLabel('Server').getAttribute('placeholder'), '');
+    await page.getByLabel('Host of Sales/Sales.sqlproj').fill('SALES01');
+    await press('Use these host names');
+    await assertSameAsCommand('--instance=SALES01=Sales', `--instance=PARTS01=${parts01}`);
+});
+
+estateTest('scripts that each create an endpoint get a question', async ({ page, choose, press, heading }) => {
+    await choose('sales-by-edge.sql', 'edge.sql', 'parts.sql');
+    await heading(question);
+    await page.getByText('each create a Service Broker endpoint').waitFor();
+    for (const [file, host] of [['sales-by-edge', 'sales'], ['edge', 'edge'], ['parts', 'parts']]) {
+        await page.getByLabel(`Host of ${file}.sql`).fill(`${host}.example`);
+    }
+    await press('Use these host names');
+    await heading('The conversation is blocked');
+});
+
+estateTest("the user's files replace what is left of the example, and the options stay", async ({ page, row, choose }) => {
+    await page.getByLabel('To service').fill('OrderParts');
+    await page.getByText('Options', { exact: true }).click();
+    await page.getByLabel('Default database').fill('Sales');
+    await page.getByLabel('Lenient').check();
+    await row('edge.sql').getByRole('button', { name: 'Remove' }).click();
+    await row('parts.sql').getByText('Example').waitFor();
+    await choose('sales.sql');
+    assert.deepEqual(await fileNames(page), ['sales.sql']);
+    assert.equal(await page.getByLabel('To service').inputValue(), 'OrderParts');
+    assert.equal(await page.getByLabel('Default database').inputValue(), 'Sales');
+    assert.ok(await page.getByLabel('Lenient').isChecked());
+});
+
+estateTest('an unusable file is named, even far down the list and after rows without a database', async ({ choose, press, heading }) => {
+    const rows = (number) => `name\tremote_service_name\tbroker_instance\taddress\nR\tS${number}\tNULL\tLOCAL`;
+    await choose(...Array.from({ length: 9 }, (_, number) => write(`rows${number}.txt`, rows(number))), write('notes.txt', 'call the vendor'));
+    await heading('notes.txt cannot be used');
+    await press('Remove notes.txt');
+    await heading('Which service is the message for?');
+});
+
+estateTest('a file that only lacks a server name gets a question', async ({ page, choose, press, heading }) => {
+    await choose(sales01, parts01, write('change.sql', "USE Parts; CREATE ROUTE Back WITH SERVICE_NAME = 'OrderEntry', ADDRESS = 'TCP://sales01:4022';"));
+    await heading(question);
+    assert.doesNotMatch(await page.locator('main').textContent(), /not be used/u);
+    await page.getByLabel('Host of change.sql').fill('PARTS01');
+    await press('Use these host names');
+    await heading('The message arrives');
+});
+
+estateTest('an alias whose server was removed is not used', async ({ page, row, press, heading }) => {
+    await row('edge.sql').getByLabel('Server').fill('gateway');
+    await page.getByLabel('another name for').selectOption('gateway');
+    await press('Add alias');
+    await heading('The conversation is blocked');
+    await row('edge.sql').getByRole('button', { name: 'Remove' }).click();
+    await heading('Cannot tell from these files');
+    await page.getByText("not used: no given server is named 'gateway'").waitFor();
+});
+
+estateTest('an alias can be added for any host', async ({ page, row, heading }) => {
+    await row('edge.sql').getByLabel('Server').fill('gateway');
+    await heading('Cannot tell from these files');
+    const form = page.locator('details', { hasText: 'Add an alias' });
+    await form.getByText('Add an alias').click();
+    await form.getByLabel('Alias', { exact: true }).fill('edge.example');
+    await form.getByLabel('another name for').selectOption('gateway');
+    await form.getByRole('button').click();
+    await heading('The conversation is blocked');
+});
+
+estateTest("messages name the page's controls", async ({ page, choose }) => {
+    await choose(write('broken.sql', `${read('sales.sql')}\nGO\nCREATE ROUTE R WITH ADDRESS = 'LOCAL';\nCREATE ROUTE Bad WITH SERVICE_NAME = 'a';\nGO\n`));
+    const remarks = await page.locator('.remarks').textContent();
+    assert.match(remarks, /use the Lenient option/u);
+    assert.doesNotMatch(remarks, /--lenient/u);
+});
+
+estateTest('a single export has one name', async ({ page, choose, row }) => {
+    await choose(sales01);
+    assert.equal(await row('sales01.json').getByLabel('Server').getAttribute('placeholder'), 'SALES01');
+    await page.getByText('Check all routes (lint)').click();
+    await page.locator('.hop').first().click();
+    await page.getByRole('dialog', { name: 'Routing decision on SALES01' }).waitFor();
+    assert.doesNotMatch(await page.locator('main').textContent(), /\(local\)/u);
+});
+
+estateTest('a fix that depends on a missing server offers to add it', async (actions) => {
+    const { page, paste, row } = actions;
+    await paste(read('sales.sql'));
+    await page.getByText('The server at TCP://parts.example:4022 was not given.').first().waitFor();
+    await addServer(actions, 'parts.sql');
+    assert.equal(await row('parts.sql').getByLabel('Server').inputValue(), 'parts.example');
+    await page.getByText('Verified fix').first().waitFor();
+});
+
+estateTest('all invalid options have their messages at once, and the time can be "now"', async ({ page, heading }) => {
+    await page.getByLabel('To service').fill('OrderParts');
+    await page.getByText('Options', { exact: true }).click();
+    const fields = [
+        ['From database', 'Nowhere', /no such database/u, 'Sales'],
+        ['To broker identifier', '1234', /is not a GUID/u, ''],
+        ['Time (UTC)', 'soon', /expected a time/u, 'now'],
+        ['SQLCMD variables', 'Host', /expected NAME=VALUE/u, 'Host=edge'],
+    ];
+    for (const [label, invalid] of fields) await page.getByLabel(label).fill(invalid);
+    for (const [label, , message] of fields) await page.locator('.field', { hasText: label }).getByText(message).waitFor();
+    assert.doesNotMatch(await page.locator('main').textContent(), /--from/u);
+    for (const [label, , , valid] of fields) await page.getByLabel(label).fill(valid);
+    await heading('The conversation is blocked');
+    assert.equal(await page.locator('[aria-invalid]').count(), 0);
+});
+
+estateTest('the editor decodes a file by its byte order mark alone', async ({ page, choose, row }) => {
+    const text = `-- café\n${read('parts.sql')}`;
+    await choose(write('utf-16.sql', Buffer.from(`\uFEFF${text}`, 'utf16le')), write('latin-1.sql', Buffer.from(text, 'latin1')));
+    for (const [name, shown] of [['utf-16.sql', text], ['latin-1.sql', text.replace('é', '\uFFFD')]]) {
+        await row(name).getByRole('button', { name: 'Edit' }).click();
+        assert.equal(await page.getByLabel(`Text of ${name}`).inputValue(), shown);
+    }
+});
