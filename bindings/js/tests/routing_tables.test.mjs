@@ -76,8 +76,9 @@ test('without a time it is now', () => {
 test('other files are not read', () => {
     const { reported } = importSql('USE Sales\n:r other.sql\n', { name: 'main.sql', now });
     const about = reported.filter(({ line }) => line === 2);
-    assert.deepEqual(about.map(({ file, severity }) => [file, severity]), [['main.sql', 'error']]);
+    assert.deepEqual(about.map(({ file, severity }) => [file, severity]), [['main.sql', 'error'], ['main.sql', 'note']]);
     assert.match(about[0].message, /^other\.sql: .*was not given/);
+    assert.match(about[1].message, /in doubt/);
 });
 
 test('rules are those that the program lists', () => {
