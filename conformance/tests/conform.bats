@@ -34,7 +34,7 @@ load conform
 @test "contested: the reading is named, and it is no failure" {
     pending
     # The example shows that the delay is not due to absent-service-incoming.
-    run -0 conform --impl "$router --reading pending-route-request=delay" --cases corpus --cases "$examples" --filter one --filter 'examples/1-*'
+    run -0 conform --impl "$router --reading pending-route-request=delay" --cases "$examples" --cases corpus --filter one --filter 'examples/1-*'
     shows '^contested one/absent'
     shows 'permitted only under pending-route-request=delay'
     shows 'pending-route-request: delay, not the preferred answer \(one/absent\)'

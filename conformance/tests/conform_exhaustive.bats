@@ -20,13 +20,13 @@ slice() { conform --exhaustive --every 5000 --timeout 60 "$@"; }
 }
 
 @test "exhaustive: another reading passes unless it is excluded or inconsistent" {
-    local other="$router --reading expiry-instant=live"
+    local other="$router --reading self-address=address-or-mirror"
     run -0 slice --impl "$other"
-    shows 'expiry-instant: live, not the preferred answer'
-    echo '{"readings": {"expiry-instant": "expired"}}' >profile.json
+    shows 'self-address: address-or-mirror, not the preferred answer'
+    echo '{"readings": {"self-address": "address"}}' >profile.json
     run -1 slice --impl "$other" --profile profile.json
-    run -1 slice --impl "$(alternating 2 "$router" "$other")"
-    [ "${lines[-1]}" = 'failed; inconsistent readings: expiry-instant' ]
+    run -1 slice --optional --impl "$(alternating 2 "$router" "$other")"
+    [ "${lines[-1]}" = 'failed; inconsistent readings: self-address' ]
     run -1 slice --impl "$router --reading forwarding-inactive=delay"
 }
 

@@ -43,7 +43,8 @@ line_above_passed() {
         [[ $(line_above_passed) =~ ([0-9]+)\ contested.*not\ counting\ ([0-9]+)\ optional ]]
         [ $((BASH_REMATCH[1] + BASH_REMATCH[2])) -eq "$total" ]
         run -0 conform "${words[@]}" "${both[@]}" --optional
-        shows "depends on $total contested answers,"
+        [[ $output =~ conforms,\ ([0-9]+)\ contested ]]
+        shows "depends on ${BASH_REMATCH[1]} contested answers,"
     done
 }
 

@@ -150,7 +150,7 @@ ${SSBROUTE@Q} serve --sample 1 | while read -r line; do
 done
 SH
     run -1 conform --timelines --cases own.json --impl 'sh adapter.sh $PPID' --report json=report.json
-    shows interrupted
+    shows '^ended after 0 of 1 case'
     run -1 grep -q 'cannot check that the set is complete' report.json
 }
 
