@@ -83,6 +83,7 @@ PYTHON
 # Two servers as people have them: a script each.
 scripts() {
     cat >shop.sql <<'SQL'
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);
 CREATE DATABASE Shop;
 GO
 USE Shop;
@@ -90,6 +91,7 @@ CREATE SERVICE Orders ON QUEUE OrderQueue;
 CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://listener:4022';
 SQL
     cat >store.sql <<'SQL'
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);
 CREATE DATABASE Store;
 GO
 USE Store;
@@ -106,11 +108,10 @@ SQL
     show
     [ "$status" -eq 0 ]
     contains "message: delivered" "acknowledgement: delivered" "reply: delivered"
-    [[ $stderr == *'shop: '*4022* ]]
     ssbroute import --instance shop=shop.sql --instance store=store.sql >network.json
     run --separate-stderr ssbroute trace-route --from shop/Shop --to Stock network.json
-    [ "$status" -eq 1 ]
-    [[ $stderr == *'route ToStock in Shop leads to TCP://listener:4022, where no given server listens'* ]]
+    [ "$status" -eq 2 ]
+    [[ $stderr == *'TCP://listener:4022 was not given'*'--alias listener:4022=store'* ]]
     run --separate-stderr ssbroute simulate --alias listener=store network.json
     [ "$status" -eq 0 ]
     [ "$output" = "nothing is sent" ]
@@ -126,7 +127,10 @@ SQL
     run --separate-stderr ssbroute simulate --instance shop=shop.sql --instance store=store.sql --alias listener=store
     contains "Stock from shop/Shop  store  delivered to database Store" "acknowledged" "Stock from shop/Shop: delivered immediately"
     printf '%s\n' database_name,to_service_name,from_service_name,is_initiator,transmission_status Shop,Stock,Orders,1, Shop,Bills,Orders,0, >queue.csv
-    run --separate-stderr ssbroute simulate queue.csv
+    run --separate-stderr ssbroute simulate --instance shop=shop.sql --instance shop=queue.csv
+    [[ $status -eq 2 && $stderr == *'Stock from Shop: left out: cannot tell'* ]]
+    echo 'USE Shop DROP ROUTE ToStock' >drop.sql
+    run --separate-stderr ssbroute simulate shop.sql drop.sql queue.csv
     contains "Stock from Shop: still waiting"
     [[ $stderr == *'Bills from Shop: left out, because the input does not begin its conversation'* ]]
 }
@@ -265,6 +269,7 @@ PYTHON
         local n
         echo "CREATE DATABASE Shop USE Shop CREATE SERVICE Orders ON QUEUE Q" >shop.sql
         echo "CREATE DATABASE Parts USE Parts CREATE SERVICE Stock ON QUEUE Q" >depot.sql
+        echo 'CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS)' | tee -a shop.sql >>depot.sql
         local options=(--instance shop=shop.sql --instance depot=depot.sql --from Shop --to Stock)
         for n in {1..40}; do
             echo "USE Shop CREATE ROUTE R$n WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://depot$n:4022'" >>shop.sql

@@ -132,9 +132,13 @@ std::vector<Diagnostic> cannot_tell_reasons(Estate const& estate, Conversation c
             auto const& server = estate.server(hop.server);
             if (auto gap = namesake_gap(server)) found.push_back(note_of(server, std::move(*gap)));
             if ((hop.previous || hop.ending == Ending::passed_on) && !server.endpoint().state && !hop.doubt)
-                found.push_back(note_of(server, {"The state of the Service Broker endpoint was not given."}));
+                found.push_back(note_of(
+                    server,
+                    {"The state of the Service Broker endpoint was not given.",
+                     "Add the script that creates it, or an export of sys.service_broker_endpoints."}));
             if (!hop.gap && is_known_to_be(server.background.facts.login_sees_everything, false))
-                found.push_back(note_of(server, {"The export may lack routes that its login cannot see."}));
+                found.push_back(note_of(server, {"The export may lack routes that its login cannot see.",
+                                                 "Export the server as a sysadmin."}));
         }
     if (trip.is_sender_unknown)
         found.push_back(note_of(estate.server(conversation.server),

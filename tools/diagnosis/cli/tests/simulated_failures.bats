@@ -44,6 +44,14 @@ SQL
     done
 }
 
+@test "an endpoint that was not given may be stopped" {
+    servers
+    grep -v ENDPOINT servers.sql >routes.sql
+    run -2 ssbroute trace-route --from Sales --to Prices routes.sql
+    contains 'cannot tell' sys.service_broker_endpoints
+    ssbroute trace-route --from Sales --to Prices servers.sql
+}
+
 @test "trace-route refuses only the conversation that depends on missing input" {
     servers
     refused 'cannot tell on depot: The service_broker_guid' ssbroute trace-route servers.sql
