@@ -33,6 +33,7 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/message_age.hpp"
 #include "formats/json/scenario_json.hpp"
+#include "formats/status/known_status.hpp"
 #include "model/ascii.hpp"
 #include "text/phrases.hpp"
 
@@ -74,6 +75,7 @@ private:
     std::optional<Error> read_json(std::string const& file, Json const& json, std::string const& instance);
     std::optional<Error> read_export(InputFile& input, InputGroup const& group);
     std::optional<Error> apply_export(ServerExport const& exported, Server& server);
+    void confirm_dropped_default_routes(ServerRows const& rows, Server& server);
     ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
     ScriptResult read_project(Project const& project, InputFile const& input);
     void add_script(ScriptResult script, std::string const& server);
@@ -114,6 +116,8 @@ private:
     std::map<std::string, std::optional<UtcTime>> saved_times_;
     // The same, even if the import has only a part of the configuration.
     std::map<std::string, std::optional<UtcTime>> partly_saved_times_;
+    // The databases of each server that have reported that no route matches.
+    std::map<std::string, std::set<std::string>> without_matching_route_;
     std::size_t projects_ = 0;
     std::size_t unread_exports_ = 0;
     ExportSequence sequence_;
@@ -474,6 +478,23 @@ bool is_configuration(CatalogueView view) {
     return view != CatalogueView::transmission_queue && view != CatalogueView::server_properties;
 }
 
+// AutoCreatedLocal matches every service, so a status that no route matches shows that it is gone.
+void Importer::confirm_dropped_default_routes(ServerRows const& rows, Server& server) {
+    constexpr int no_route_status = 9750;
+    if (rows.is_whole) return;
+    auto& databases = without_matching_route_[server.name()];
+    std::set<std::string> changed;
+    for (auto const& one : rows.messages)
+        if (auto const* status = known_status(one.transmission_status.value_or(""));
+            status != nullptr && status->number == no_route_status && one.message.origin_database)
+            changed.insert(*databases.insert(ascii::lower(*one.message.origin_database)).first);
+    rows.routes.for_each([&](auto const& table) { changed.insert(ascii::lower(table.database)); });
+    for (auto const& database : changed)
+        if (databases.contains(database) && server.has_database(database))
+            std::erase_if(server.facts(database).doubted_routes,
+                          [](auto const& one) { return one.second.statement == missing_default_route; });
+}
+
 // The remarks stay with the export until its file has its turn.
 std::optional<Error> Importer::apply_export(ServerExport const& exported, Server& server) {
     auto& rows = exported.rows();
@@ -499,6 +520,7 @@ std::optional<Error> Importer::apply_export(ServerExport const& exported, Server
     auto const known = time ? server.databases().size() : 0;
     remark(undone_.apply_export({file.name, file.folder, exported.group.server}, rows, server));
     if (time) sequence_.add_databases(server, known);
+    confirm_dropped_default_routes(rows, server);
     baselines_.add_export(server, has_configuration);
     if (!rows.messages.empty()) add_waiting_messages(file.folder);
     bool const may_give_roles = !rows.databases.empty() || !rows.listeners.empty();

@@ -36,7 +36,7 @@ import_library = static_library(
     ),
     # When an InputFile is moved, g++ 14 warns about the alternatives that its variant does not hold.
     cpp_args: cpp.get_supported_arguments('-Wno-maybe-uninitialized'),
-    dependencies: [tsql_dep, exports_dep, pugixml],
+    dependencies: [tsql_dep, exports_dep, status_dep, pugixml],
 )
 import_dep = declare_dependency(link_with: import_library, dependencies: [tsql_dep, exports_dep])
 

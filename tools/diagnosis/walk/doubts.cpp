@@ -6,7 +6,6 @@
 
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
-#include "formats/status/known_status.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::diagnosis {
@@ -33,7 +32,6 @@ Doubt const* doubt_on_broker(DatabaseFacts const& facts) {
 }
 
 constexpr std::string_view default_route = "autocreatedlocal";
-constexpr int no_route_status = 9750;
 
 // Finds the first doubted fact that one routing decision, or its connection, depends on.
 class HopDoubts {
@@ -70,20 +68,13 @@ private:
                             doubt_named(facts.doubted_routes, any_name), of_default_route(lookup)});
     }
 
-    // AutoCreatedLocal decides only for a service of this server. It would match, so a status that no route
-    // matches shows that it is gone.
+    // AutoCreatedLocal decides only for a service of this server that is not reached without it.
     [[nodiscard]] Doubt const* of_default_route(TableLookup const& lookup) const {
         auto const* doubt = doubt_named(server_.facts(lookup.table).doubted_routes, default_route);
-        auto const is_local = [&](Site const& site) { return site.server == hop_.server; };
-        if (doubt == nullptr || !lookup.is_unnamed || !any_of(estate_.sites_with(service_), is_local))
+        if (doubt == nullptr || !lookup.is_unnamed || std::holds_alternative<Deliver>(hop_.decision.outcome))
             return nullptr;
-        auto const reports_no_route = [&](std::size_t index) {
-            auto const& status = estate_.index().conversations[index].transmission_status;
-            auto const* known = known_status(status.value_or(""));
-            return known != nullptr && known->number == no_route_status;
-        };
-        Conversation const sent{hop_.server, {lookup.table, SentBy::initiator, service_}};
-        return any_of(conversations_like(estate_, sent), reports_no_route) ? nullptr : doubt;
+        auto const is_local = [&](Site const& site) { return site.server == hop_.server; };
+        return any_of(estate_.sites_with(service_), is_local) ? doubt : nullptr;
     }
 
     // LOCATE-1 to LOCATE-3.

@@ -37,6 +37,9 @@ gets() {
     gets blocked Ledger shop.sql routes.csv drop.sql
     printf '%s\n' database_name,to_service_name,transmission_status 'Shop,Ledger,No route matches the destination service name.' >queue.csv
     gets blocked Ledger shop.sql routes.csv queue.csv
+    contains '"grade":"verified"'
+    sed -i s/Ledger/Billing/ queue.csv
+    gets blocked Ledger shop.sql queue.csv routes.csv
     echo '{"server_properties": [{"is_sysadmin": true}], "sys": {"routes": [{"database_name": "Shop"}]}}' >collected.json
     gets blocked Ledger shop.sql collected.json
 }
@@ -44,6 +47,12 @@ gets() {
 @test "AutoCreatedLocal does not matter to a service of another server" {
     shop
     gets blocked Billing shop.sql routes.csv
+}
+
+@test "AutoCreatedLocal does not matter to a message that arrives without it" {
+    shop
+    echo Shop,ToLedger,Ledger,,LOCAL >>routes.csv
+    gets arrives Ledger shop.sql routes.csv
 }
 
 @test "routes without their lifetimes are assumed not to have expired" {
