@@ -189,9 +189,11 @@ private:
             report_omission(table.position, Severity::note, std::move(*remark));
         std::vector<SkippedValue> skipped;
         for (auto const& row : rows_to_read(table, view, columns)) {
-            if (auto const of_row = columns.has(Column::view_name) ? view_of_row(row, columns) : view;
-                of_row && is_readable(table, *of_row, columns))
-                read(*of_row, RowValues(*of_row, row, columns, &skipped), table.nulls);
+            if (auto const of_row = columns.has(Column::view_name) ? view_of_row(row, columns) : view) {
+                RowValues const values(*of_row, row, columns, &skipped);
+                if (values.has_only_its_database() || is_readable(table, *of_row, columns))
+                    read(*of_row, values, table.nulls);
+            }
             for (auto const& [column, fault] : std::exchange(skipped, {}))
                 if (reported_in_table_.emplace(name(column)).second)
                     report_omission(fault.position, Severity::warning,
