@@ -190,15 +190,19 @@ TEST_F(WaitingMessages, ForAnUnclaimedIdentifierAreNamedInAnAnswerThatIgnoresThe
                 AllOf(HasSubstr("14 messages"), HasSubstr("no given database has accounts for 7")));
 }
 
-TEST_F(WaitingMessages, AreNoEvidenceIfTheirConversationHasEnded) {
+TEST_F(WaitingMessages, AreNoEvidenceIfAllWereRejectedLongAgo) {
     other_conversations = {
         queued(order, 999 * hour, "Service Broker received an error message on this conversation.")};
+    EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");
+    auto& dialog = other_conversations.front().dialog;
+    dialog.newest_enqueue_time = dialog.enqueue_time;
     EXPECT_EQ(result(), "arrives");
 }
 
 TEST_F(WaitingMessages, AreEvidenceIfAnyWasRejectedInTheLastDay) {
     constexpr auto rejected = "Service Broker received an error message on this conversation.";
     other_conversations = {queued(order, 24 * hour, rejected)};
+    other_conversations.front().dialog.count = 1;
     EXPECT_EQ(result(), "arrives");
     other_conversations.push_back(queued(order, 23 * hour, rejected));
     EXPECT_EQ(result(), "cannot tell; reported-by-the-server shop");

@@ -136,16 +136,6 @@ TEST(TraceRouteTest, AMissingServiceDoesNotReply) {
     EXPECT_EQ(found.reply.arrival, Arrival::not_sent);
 }
 
-TEST(TraceRouteTest, AChainPastTheForwardLimitIsNotALoop) {
-    auto parts = ring();
-    parts.instances[2] = forwarder("other", {route("There").to("OrderParts").at("TCP://there.example:4022")});
-    parts.instances.push_back(there());
-    parts.parameters.forward_limit = 1;
-    auto const found = trace(parts);
-    EXPECT_EQ(found.message.arrival, Arrival::dropped);
-    EXPECT_EQ(found.message.hops.back().kind, ObservationKind::discard);
-}
-
 TEST(TraceRouteTest, WhatGoesRoundIsLoopingToo) {
     ProfileOverTime profile;
     profile.prefer(ReadingOverTime::forward_limit, static_cast<AnswerNumber>(ForwardLimit::only_lifetime));
@@ -195,12 +185,12 @@ TEST(TraceRouteTest, WhoSendsToItselfIsToBlame) {
                             "middle forward tcp://here.example:4022", "here discard forward count"));
 }
 
-TEST(TraceRouteTest, IfNothingReturnsTheEndOfALongChainIsToBlame) {
+TEST(TraceRouteTest, ALongChainIsNotALoopAndItsEndIsToBlame) {
     auto parts = ring();
     parts.instances[2] = forwarder("other", {route("There").to("OrderParts").at("TCP://there.example:4022")});
     parts.parameters.forward_limit = 1;
     auto const found = trace(parts);
-    EXPECT_EQ(found.message.arrival, Arrival::looping);
+    EXPECT_EQ(found.message.arrival, Arrival::dropped);
     EXPECT_EQ(found.message.to_blame, 2U);
     EXPECT_THAT(found.message.hops, SizeIs(3));
 }

@@ -128,7 +128,7 @@ TEST(ExportedRoutes, HaveNullInEachSpelling) {
         EXPECT_THAT(routes(found, "A"), ElementsAre("R: NULL NULL NULL LOCAL NULL")) << null;
     }
     // A route may have that name.
-    EXPECT_THAT(routes(read(R"([{"name":"NULL","address":"LOCAL"}])", "A"), "A"),
+    EXPECT_THAT(routes(read(R"([{"name":"NULL","route_id":1,"address":"LOCAL"}])", "A"), "A"),
                 ElementsAre("NULL: NULL NULL NULL LOCAL NULL"));
 }
 
@@ -464,14 +464,16 @@ TEST(ExportedMessages, AreNotThoseThatPassThrough) {
 
 TEST(Exports, MayMixViewsInOneResultSet) {
     auto const found = read(
-        "view_name|database_name|name|address|to_service_name|is_broker_enabled\n"
-        "---------|-------------|----|-------|---------------|-----------------\n"
-        "sys.databases|NULL|A|NULL|NULL|0\n"
-        "sys.routes|A|R|LOCAL|NULL|NULL\n"
-        "sys.services|A|Svc|NULL|NULL|NULL\n"
-        "sys.transmission_queue|A|NULL|NULL|Svc|NULL\n"
-        "sys.tables|A|T|NULL|NULL|NULL\n"
-        "NULL|A|T|NULL|NULL|NULL\n");
+        "view_name|database_name|name|address|to_service_name|is_broker_enabled|remote_service_name|broker_"
+        "instance\n"
+        "---------|-------------|----|-------|---------------|-----------------|-------------------|---------"
+        "------\n"
+        "sys.databases|NULL|A|NULL|NULL|0|NULL|NULL\n"
+        "sys.routes|A|R|LOCAL|NULL|NULL|NULL|NULL\n"
+        "sys.services|A|Svc|NULL|NULL|NULL|NULL|NULL\n"
+        "sys.transmission_queue|A|NULL|NULL|Svc|NULL|NULL|NULL\n"
+        "sys.tables|A|T|NULL|NULL|NULL|NULL|NULL\n"
+        "NULL|A|T|NULL|NULL|NULL|NULL|NULL\n");
     EXPECT_THAT(
         reported(found.exported),
         ElementsAre("7:1 error: expected the name of a catalog view like sys.routes, found 'sys.tables'",
@@ -484,7 +486,7 @@ TEST(Exports, MayMixViewsInOneResultSet) {
 TEST(Exports, PassOverOtherResultSets) {
     auto const found = read(
         "name       object_id\n---------- ---------\nx                  1\n\n"
-        R"([{"name":"R","address":"LOCAL"}])",
+        R"([{"name":"R","route_id":1,"address":"LOCAL"}])",
         "A");
     EXPECT_THAT(reported(found.exported),
                 ElementsAre("1:1 note: skipped a table with the columns name, object_id"));

@@ -267,7 +267,7 @@ TEST(ListedTable, IsReadInEachClientsLayout) {
 
 TEST(JsonTable, IsReadAsToolsWriteIt) {
     auto const a = std::string(R"({"name":"AutoCreatedLocal","address":"LOCAL"})");
-    auto const b = std::string(R"({"name":"To Parts","address":"TCP:\/\/a:1","mirror_address":null})");
+    auto const b = std::string(R"({"name":"To Parts","address":"TCP:\/\/a:1"})");
     auto const grid = std::string("JSON_F52E2B61-18A1-11d1-B105-00805F49916B\n");
     for (
         std::string const& written : {
@@ -287,11 +287,17 @@ TEST(JsonTable, IsReadAsToolsWriteIt) {
         EXPECT_THAT(only_rows(written), two_routes) << written;
 }
 
+TEST(NestedTables, KeepAWrittenNullAsAnEmptyCell) {
+    for (auto const* written : {R"([{"name":"A","address":"L","lifetime":null}])",
+                                R"(<r name="A" address="L"><lifetime xsi:nil="true"/></r>)"})
+        EXPECT_THAT(only_rows(written), ElementsAre("name=A address=L lifetime=")) << written;
+}
+
 TEST(JsonTable, SkipsValuesOutsideRows) {
     EXPECT_THAT(
         only_rows(R"([{"RowError":"","Table":{"Columns":"name address","Rows":[1]},"ItemArray":["A",{}],)"
                   R"("name":"A","remote_service_name":{},"address":"L"}])"),
-        ElementsAre("RowError= name=A address=L"));
+        ElementsAre("RowError= name=A remote_service_name= address=L"));
 }
 
 TEST(JsonTable, UnescapesStrings) {
@@ -371,8 +377,7 @@ TEST(XmlTable, IsReadAsToolsWriteIt) {
              "<row name=\"AutoCreatedLocal\" address=\"LOCAL\"/><row name=\"To Parts\" "
              "address=\"TCP://a:1\"/>",
              "<routes><route><name>AutoCreatedLocal</name><address>LOCAL</address></route>"
-             "<route><name>To Parts</name><address>TCP://a:1</address><mirror "
-             "xsi:nil=\"true\"/></route></routes>",
+             "<route><name>To Parts</name><address>TCP://a:1</address></route></routes>",
              "<?xml version=\"1.0\"?>\n<!DOCTYPE r [\n<!ELEMENT r (row*)>\n]>\n<!-- saved -->\n<r>\n  "
              "<row>\n    <name>AutoCreatedLocal</name>\n"
              "    <address>LOCAL</address>\n  </row>\n  <row><name><![CDATA[To "

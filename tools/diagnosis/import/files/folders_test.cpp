@@ -257,8 +257,10 @@ TEST(RelatedFiles, AreErrorsIfTheyAreDamaged) {
 TEST(RelatedFiles, CountWithAnyExtensionAndOnlyTheRequiredColumns) {
     EXPECT_THAT(routes(scan({{"mail.txt", "Please run this:\n\n" + setup().text}})),
                 ElementsAre("(local)/Fleet/R"));
-    EXPECT_THAT(routes(scan({{"r.json", R"([{"db":"Fleet","name":"R","address":"LOCAL"}])"}})),
-                ElementsAre("(local)/Fleet/R"));
+    EXPECT_THAT(
+        routes(
+            scan({{"r.json", R"([{"db":"Fleet","name":"R","remote_service_name":"S","address":"LOCAL"}])"}})),
+        ElementsAre("(local)/Fleet/R"));
     auto const services = scan({{"s.csv", "db,name,service_id\nFleet,Depot,1\n"}}).value();
     EXPECT_THAT(services.instances[0].instance.database("Fleet")->services, Contains(ServiceName("Depot")));
 }
