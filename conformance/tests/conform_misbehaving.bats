@@ -188,3 +188,10 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     [[ $stderr == "ssbroute: "*"Too many open files; lower --jobs"* ]]
     shows_not crash
 }
+
+@test "a command that was not quoted is refused with that advice" {
+    run -2 conform --transcribed --impl node adapter.js
+    shows "unexpected argument 'adapter.js'; quote a command"
+    run -2 conform --list adapter.js
+    shows_not quote
+}

@@ -29,7 +29,7 @@ load conform
 }
 
 @test "--transcribed keeps the other known failures, and its shards merge only with each other" {
-    run -0 conform --filter 'derived/examples/3-*/outgoing-order-parts/*' --filter 'rules/expiry/*' --impl "$drops" --update-known known.txt
+    run -0 conform --filter 'derived/examples/3-*/outgoing-order-parts-valid-route/*' --filter 'rules/expiry/*' --impl "$drops" --update-known known.txt
     cp known.txt before.txt
     run -0 conform --transcribed --impl "$router" --known known.txt --shard 1/2 --report json=1.json
     run -0 conform --transcribed --impl "$router" --update-known known.txt --shard 2/2 --report json=2.json

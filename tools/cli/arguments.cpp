@@ -69,6 +69,9 @@ Error unknown_argument(CLI::App const& command, std::string const& argument) {
         command.get_subcommands({}).empty() ? "unexpected argument" : "unknown command";
     if (is_option) problem = "unknown option";
     auto advice = is_option ? option_advice(command, name) : command_advice(command, name);
+    if (auto const* impl = command.get_option_no_throw("--impl");
+        advice.empty() && impl != nullptr && !impl->empty() && !is_option)
+        advice = "; quote a command that has arguments, as in --impl 'python3 router.py'";
     if (advice.empty()) advice = fmt::format("; see `{}`", help_command(command));
     return {"", fmt::format("{} '{}'{}", problem, name, advice)};
 }

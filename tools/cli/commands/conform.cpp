@@ -334,7 +334,10 @@ Expected<std::vector<std::size_t>> Conform::select(std::vector<conformance::Case
                                                    ? "no timelines found; omit --timelines to run decisions"
                                                    : "no decisions found; add --timelines to run timelines"});
     auto places = conformance::select(labels, globs_, shard());
-    if (!places) return places;
+    if (!places)
+        return tl::unexpected(
+            Error{places.error().where, fmt::format("no case matches{}; give --list instead to print the ids",
+                                                    transcribed_ ? " with --transcribed" : "")});
     auto const is_shape = [&](std::size_t place) { return place >= labels.size() - shape_count; };
     std::erase_if(*places, is_shape);
     if (shape_count > 0 && shard().number == 1) {
