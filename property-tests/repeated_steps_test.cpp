@@ -45,13 +45,22 @@ bool may_be_retried(Observation const& step, Timeline const& timeline, History c
            });
 }
 
+// An `acknowledge` event can leave an acknowledgement that is not required, and so has no deadline.
+bool may_answer_an_event(Observation const& step, Timeline const& timeline) {
+    return step.part == Part::acknowledgement &&
+           std::any_of(timeline.events().begin(), timeline.events().end(), [&](Event const& one) {
+               auto const* event = std::get_if<Acknowledge>(&one.kind);
+               return event != nullptr && event->message == step.message;
+           });
+}
+
 PROPERTY(OnlyARetryRepeatsAStepMuchLater, "ACK-1, FORWARD-2, LOOP-2", at_least(30)) {
     auto dice = any_dice();
     auto const timeline = draw_timeline(dice);
     auto history = drawn_from(timeline, dice.below(1000));
     if (history.empty()) return;
     auto step = history[dice.below(history.size())];
-    if (may_be_retried(step, timeline, history)) return;
+    if (may_be_retried(step, timeline, history) || may_answer_an_event(step, timeline)) return;
     interest.when(true);
     REQUIRE_EQ(verdict_on(timeline, history), "permitted");
     step.at = timeline.end().after_seconds(200);
