@@ -222,9 +222,15 @@ JudgedLogs judge_logs(Timeline const& timeline, ProfileOverTime const& profile, 
     Chronology const time(timeline, options.timing);
     auto order = judge::causal_order(time, logs);
     auto const time_at = [&](std::size_t place) { return logs[order[place]].at; };
+    // A step that waits for its cause can follow later ones, so a window ends only where no early step is
+    // left.
+    std::vector earliest_from(order.size() + 1, never());
+    for (auto place = order.size(); place-- > 0;)
+        earliest_from[place] = std::min(time_at(place), earliest_from[place + 1]);
     // The checkpoint follows only as far as the window of the last rejection.
     Judge checkpoint(timeline, profile, options);
     std::size_t begin = 0;
+    std::size_t end = 0;
     std::optional judge(checkpoint);
     for (std::size_t next = 0; next < order.size();) {
         if (judge->accept_step(logs[order[next]])) {
@@ -235,8 +241,8 @@ JudgedLogs judge_logs(Timeline const& timeline, ProfileOverTime const& profile, 
         rejection.check.place = order[next];
         for (; time_at(begin) < time.earliest(time.earliest(time_at(next))); ++begin)
             checkpoint.accept_step(logs[order[begin]]);
-        auto end = next;
-        while (end < order.size() && time_at(end) <= time.latest(time_at(next))) ++end;
+        end = std::max(end, next + 1);
+        while (end < order.size() && earliest_from[end] <= time.latest(time_at(next))) ++end;
         auto const window = std::span(order).subspan(begin, end - begin);
         WindowSearch search(time, logs, options.level, {checkpoint, begin, window, next - begin}, budget);
         if (!search.run(judge)) {
