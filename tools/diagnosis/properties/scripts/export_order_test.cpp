@@ -150,7 +150,7 @@ TEST(ExportOrder, AnExportIsRefusedIfItWouldOverwriteANewerPartialSavedImport) {
     auto const partial = saved({shop_at(14).routes_to("").waiting(600, 3)});
     auto const refused = formats::import({{"", {partial, shop_at(9).complete()}}}, {.now = script_time()});
     ASSERT_FALSE(refused);
-    EXPECT_THAT(refused.error().message, HasSubstr("shop-9.json is older than a saved import"));
+    EXPECT_THAT(refused.error().message, HasSubstr("shop-9.json is older than part of a saved import"));
     EXPECT_THAT(waiting_in({partial, shop_at(9).waiting(500, 3)}), ElementsAre("600 for 11 h"));
     EXPECT_THAT(waiting_in({partial, shop_at(15).complete()}), ElementsAre());
 }

@@ -156,8 +156,8 @@ TEST(Queues, ShowCurrentRejectionsByTheirNewestTime) {
     };
     EXPECT_EQ(asked("2025-12-31T23:00:00").verdict, diagnosis::Verdict::cannot_tell);
     EXPECT_EQ(asked("2025-12-21").verdict, diagnosis::Verdict::arrives);
-    EXPECT_EQ(asked("").verdict, diagnosis::Verdict::arrives);
-    EXPECT_THAT(describe(asked("").waiting.value()), testing::HasSubstr("newest_enqueue_time"));
+    EXPECT_EQ(asked("").verdict, diagnosis::Verdict::cannot_tell);
+    EXPECT_THAT(asked("").diagnostics.at(0).advice, testing::HasSubstr("newest_enqueue_time"));
 }
 
 TEST(Queues, EndAtANarrowerGridButNotAtAShortRow) {
