@@ -74,7 +74,7 @@ cmake_minimum_required(VERSION 3.20)
 project(user CXX)
 add_executable(main decide_one.cpp)
 find_package(ssbroute 0.11 REQUIRED)
-find_package(ssbroute 0.10 REQUIRED)
+find_package(ssbroute 0.11 REQUIRED)
 target_link_libraries(main ssbroute::ssbroute)
 CMAKE
     cmake -S . -B build -DCMAKE_PREFIX_PATH="$MOVED"

@@ -117,7 +117,11 @@ CheckHistory::CheckHistory(CLI::App& program)
             "Judge every step (the default), or only what applications receive")
         ->check(CLI::IsMember({"steps", "deliveries"}))
         ->type_name("LEVEL");
-    command_->add_flag("--strict,!--no-strict", strict_, "Fail an inconclusive recording (the default)");
+    command_->add_flag("--strict", strict_, "Fail an inconclusive recording (default)");
+    command_
+        ->add_flag_callback(
+            "--no-strict", [this] { strict_ = false; }, "Accept an inconclusive recording")
+        ->excludes("--strict");
     command_->add_flag("--json", json_, "Print the verdict as JSON");
     options_.add_to(*command_);
 }
