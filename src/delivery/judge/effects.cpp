@@ -40,7 +40,7 @@ Copies& create_response(HistoryState& state, MessageRecord& message, Part part, 
         ++copies.fresh[now];
         // A step does not show whether it uses this copy or a spare one.
         copies.spare_until =
-            std::max(copies.spare_until, std::optional(chronology.latest(now.after_seconds(grace))));
+            std::max(copies.spare_until, std::optional(chronology.after_grace(from, chronology.latest(now))));
         return copies;
     }
     ++copies.waiting;
@@ -55,7 +55,7 @@ void create_spare(HistoryState& state, MessageRecord& message, Receipt const& re
         create_response(state, message, Part::acknowledgement, receipt.database, receipt.at, views, false);
     copies.remove_lapsed(views.front().now);
     ++copies.spare;
-    copies.spare_until = std::max(copies.spare_until, std::optional(state.chronology.latest(until)));
+    copies.spare_until = std::max(copies.spare_until, std::optional(until));
 }
 
 // Whether the side has just sent a message of its own, after it received this one.
@@ -515,7 +515,8 @@ void record_release(HistoryState& state, MessageRecord& message, Incarnation dat
         if (receipt.database != database) continue;
         receipt.delivered = view.now;
         if (state.parameters().acknowledgements == Acknowledgements::at_once)
-            create_spare(state, message, receipt, {view}, view.now.after_seconds(grace));
+            create_spare(state, message, receipt, {view},
+                         state.chronology.after_grace(database.database, state.chronology.latest(view.now)));
     }
 }
 
@@ -533,7 +534,7 @@ void record_spare_acknowledgements(HistoryState& state, MessageRecord& message, 
         if ((may_be_carried(state, message, receipt.database, at) ||
              may_answer_local_resend(state, message, receipt, at)) &&
             state.may_be_at(receipt.database.database, instance, at))
-            create_spare(state, message, receipt, state.chronology.views(at, 0), at);
+            create_spare(state, message, receipt, state.chronology.views(at, 0), state.chronology.latest(at));
 }
 
 void record_acknowledge_events(HistoryState& state, MessageRecord& message, UtcTime until) {

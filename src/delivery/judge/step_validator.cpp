@@ -488,7 +488,8 @@ private:
         auto const& time = state_.chronology;
         if (state_.end_of(time.send(key).conversation) < time.earliest(time.time_of(key.event)))
             return nullptr;
-        assume_target(key, instance);
+        while (assume_target(key, instance))
+            if (auto* message = add()) return message;
         return add();
     }
 
@@ -504,16 +505,25 @@ private:
     }
 
     // The sender of a reply may have been reached only by a held message that was not logged, even one that
-    // another target has received.
-    void assume_target(MessageKey reply, InstanceNumber instance) {
+    // another target has received. Returns whether that used up a fresh copy. The next may reach another
+    // target, as after a restore.
+    bool assume_target(MessageKey reply, InstanceNumber instance) {
         auto const& chronology = state_.chronology;
         auto const conversation = chronology.send(reply).conversation;
         auto const at = chronology.time_of(reply.event);
+        auto const oldest_fresh = [](Copies const& copies) {
+            return copies.fresh.empty() ? std::nullopt : std::optional(*copies.fresh.begin());
+        };
+        bool has_used_copy = false;
         for (auto const event : chronology.dialog(conversation).initiator_sends)
             for (auto next = state_.messages.lower_bound({event, 1});
                  next != state_.messages.end() && next->first.event == event; ++next)
-                for (auto& copies : next->second.copies)
+                for (auto& copies : next->second.copies) {
+                    auto const before = oldest_fresh(copies);
                     assume_arrival(state_, next->second, copies, instance, chronology.latest(at));
+                    has_used_copy = has_used_copy || oldest_fresh(copies) != before;
+                }
+        return has_used_copy;
     }
 
     // A target whose side has ended may reject a `send` event, even if its own arrival was not logged.

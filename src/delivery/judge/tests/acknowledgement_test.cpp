@@ -81,6 +81,17 @@ TEST_F(ValidatorTest, AcceptsASeparateAcknowledgementAfterACarriedOne) {
     EXPECT_EQ(verdict(joined({history, {answer(30, "store", Kind::send, "shop")}})), "9 ACK-1");
 }
 
+TEST_F(ValidatorTest, InfersTheHoldThatReachesARestoredTargetAfterOmittedDuplicates) {
+    set_up({route_to("store")}, {send(0, "m"), send(0, "n"), restore(15), send_reply(25, "r")});
+    parts.parameters.resend_after = {10};
+    auto const resent = [](Seconds when) { return step(when, "shop", "n", Kind::send, "store"); };
+    auto const before = joined({direct(0), direct(0, "n"), {resent(10)}});
+    History const replied = {step(25, "store", "r", Kind::send, "shop"),
+                             step(25, "shop", "r", Kind::deliver, "Shop")};
+    EXPECT_EQ(verdict(joined({before, {resent(20)}, replied})), "permitted");
+    EXPECT_EQ(verdict(joined({before, replied})), "5 ACK-1");
+}
+
 TEST_F(ValidatorTest, BlamesThePinForAnArrivalThatIgnoresIt) {
     set_up({route_to("store")}, {send(0, "m"), restore(5), send(10, "n")});
     parts.parameters.acknowledgements = Acknowledgements::at_once;
@@ -149,6 +160,17 @@ TEST_F(CarriedAcknowledgementTest, LeavesTheSeparateOneItsDeadline) {
     };
     EXPECT_EQ(separate_at(90), "permitted");
     EXPECT_EQ(separate_at(95), "8 ACK-1");
+}
+
+TEST_F(CarriedAcknowledgementTest, LetsTheSeparateOneOutlastAnOutage) {
+    set_up({route_to("store")},
+           {send(0, "m"), send_reply(10, "r"), down(15, at_store), up(200, at_store), end(400)});
+    auto const separate_at = [&](Seconds when) {
+        return verdict(
+            joined({direct(0), reply(10), pinning(10), {answer(when, "store", Kind::send, "shop")}}));
+    };
+    EXPECT_EQ(separate_at(200), "permitted");
+    EXPECT_EQ(separate_at(295), "8 ACK-1");
 }
 
 TEST_F(CarriedAcknowledgementTest, NeitherUsesUpNorRequiresADelayedCopy) {
