@@ -268,6 +268,7 @@ TEST(ExportedRoutes, MayOmitAColumnThatIsNullInEveryRow) {
           R"([{"name": "R", "route_id": 1, "principal_id": 1, "address": "LOCAL"}])",
           R"([{"name": "R", "remote_service_name": null, "broker_instance": null, "address": "LOCAL"}])",
           R"([{"name": "AutoCreatedLocal", "address": "LOCAL"}])",
+          R"([{"database_name": "master"}, {"database_name": "A", "name": "R", "address": "LOCAL"}])",
           R"(<sys.routes name="R" address="LOCAL"/>)"}) {
         auto const found = read(text, "A");
         EXPECT_THAT(reported(found.exported), IsEmpty()) << text;

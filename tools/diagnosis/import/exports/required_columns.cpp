@@ -25,9 +25,14 @@ bool absent_means_null(Table const& table, KnownColumns const& columns) {
            (columns.has(Column::view_name) || unused_columns(table, CatalogueView::routes, columns).empty());
 }
 
-// The table comes from SELECT *, or is labeled as the view.
+// The table comes from SELECT *, is labeled as the view, or has the row that the collection query writes for
+// a database without routes.
 bool is_whole_view(Table const& table, KnownColumns const& columns) {
-    return view_named(table.name) || columns.has_any({Column::route_id, Column::view_name});
+    auto const names_only_a_database = [&](Row const& row) {
+        return row.cells.size() == 1 && columns.at(row.cells.front().column) == Column::database_name;
+    };
+    return view_named(table.name) || columns.has_any({Column::route_id, Column::view_name}) ||
+           std::any_of(table.rows.begin(), table.rows.end(), names_only_a_database);
 }
 
 std::vector<Column> required_route_columns(Table const& table, KnownColumns const& columns) {
