@@ -40,10 +40,9 @@ bool passed(Report const& report) { return passes(report, summarize(report)); }
 
 TEST(Report, PassesWithoutFailuresOnly) {
     auto const with = [](Verdict verdict) { return report_with({case_report(0, "a/b", verdict)}); };
-    for (auto const good : {Verdict::conforms, Verdict::contested, Verdict::unsupported})
-        EXPECT_TRUE(passed(with(good)));
-    for (auto const bad : {Verdict::incomplete, Verdict::violates, Verdict::error, Verdict::crash,
-                           Verdict::timeout, Verdict::garbage})
+    for (auto const good : {Verdict::conforms, Verdict::contested}) EXPECT_TRUE(passed(with(good)));
+    for (auto const bad : {Verdict::unsupported, Verdict::incomplete, Verdict::violates, Verdict::error,
+                           Verdict::crash, Verdict::timeout, Verdict::garbage})
         EXPECT_FALSE(passed(with(bad)));
 }
 

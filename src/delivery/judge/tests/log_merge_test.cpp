@@ -128,7 +128,7 @@ TEST_F(LogMergeTest, SearchesTheOrderOfResentCopiesInALoop) {
             spare.push_back(step(second, "spare", message, Kind::discard, "forward count"));
         }
     for (auto const& correct : {joined({shop, hub, spare}), joined({hub, shop, spare})})
-        EXPECT_EQ(searched(correct).verdict, Check::Verdict::permitted);
+        EXPECT_EQ(searched(correct, Level::steps, search_budget(0)).verdict, Check::Verdict::permitted);
     // Without the second message, every order can be refuted.
     parts.events.erase(parts.events.begin() + 1);
     auto logs = joined({hub, shop, spare});

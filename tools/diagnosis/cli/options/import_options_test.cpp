@@ -19,7 +19,12 @@ using testing::Pair;
 // The options as a command line sets them.
 class ImportOptionsTest : public testing::Test {
 protected:
-    ImportOptionsTest() { options_.add_to(command_); }
+    ImportOptionsTest() {
+        options_.add_to(command_);
+        // As in parse_arguments, an option takes one value.
+        for (auto* option : command_.get_options(&CLI::Option::nonpositional))
+            option->allow_extra_args(false);
+    }
 
     void parse(std::vector<std::string> arguments) {
         std::reverse(arguments.begin(), arguments.end());  // as CLI11 wants them

@@ -71,7 +71,7 @@ start_stand_ins() {
 @test "invalid options start nothing" {
     scripted 'exit 1'
     SQLCMDPASSWORD='' refused "--user: set the environment variable SQLCMDPASSWORD" ssbroute import --sqlcmd ./sqlcmd --user dba --server a
-    refused "--server: invalid server name" ssbroute import --sqlcmd ./sqlcmd --server ''
+    refused "--server: the value is empty" ssbroute import --sqlcmd ./sqlcmd --server ''
     refused "--server: invalid server name" ssbroute import --sqlcmd ./sqlcmd --server 'Server=a;Password=b'
     refused "./absent: cannot start the program" ssbroute import --sqlcmd ./absent --server a
     [ ! -e arguments ]
