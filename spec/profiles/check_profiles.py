@@ -52,7 +52,8 @@ def preferred_checks(program: str) -> dict[str, bool]:
 def default_checks(program: str) -> dict[str, bool]:
     def conform(*readings: str) -> subprocess.CompletedProcess[bytes]:
         adapter = shlex.join([program, "serve", *readings])
-        return subprocess.run([program, "conform", "--impl", adapter, "--filter", "readings/*", "--report", "json=-"], stdout=subprocess.PIPE, check=False)
+        command = [program, "conform", "--impl", adapter, "--filter", "readings/*", "--report", "json=-"]
+        return subprocess.run(command, stdout=subprocess.PIPE, check=False)
 
     profile, other = shipped("default"), schema_answers(1)
     linked = re.findall(r"\]\(#([a-z-]+)\)", section("readings.md", "Readings that the suite requires").partition("\n\nThe others")[0])
