@@ -9,6 +9,7 @@
 #include "delivery/judge/connections.hpp"
 #include "delivery/judge/effects.hpp"
 #include "delivery/judge/omitted_arrivals.hpp"
+#include "delivery/judge/omitted_retries.hpp"
 
 namespace ssbroute::delivery::judge {
 namespace {
@@ -232,11 +233,14 @@ private:
                                                    !may_be_interrupted(*since) && !may_be_left_out(*since))
             return missed({*since, id(RuleOverTime::mirror_2), "sending to the principal"}, "at");
         // A retry's deadline lapses when the timeline ends, even if the history goes on.
-        if (auto const deadline = copies_.retry ? missed_retry() : std::nullopt;
-            deadline && deadline->at <= time_.timeline().end()) {
-            if (!may_be_left_out(deadline->at)) return missed(*deadline);
-            if (copies_.is_senders() && copies_.is_delayed()) --state_.side(message_).delayed_messages;
-            copies_.retry.reset();
+        while (auto const deadline = copies_.retry ? missed_retry() : std::nullopt) {
+            if (time_.timeline().end() < deadline->at) break;
+            if (may_be_left_out(deadline->at)) {
+                if (copies_.is_senders() && copies_.is_delayed()) --state_.side(message_).delayed_messages;
+                copies_.retry.reset();
+            } else if (!assume_unlogged_resend(deadline->at)) {
+                return missed(*deadline);
+            }
         }
         if (!copies_.origin && now_) lose_in_outage(*now_);
         return std::nullopt;
@@ -246,6 +250,23 @@ private:
         return !optional_candidates(state_, message_, copies_, at, [](CandidateStep const&) {
                     return true;
                 }).empty();
+    }
+
+    // A resend within the instance needs no step while it is a duplicate. If a change ends that before the
+    // deadline, the wait for the next resend starts there.
+    bool assume_unlogged_resend(UtcTime deadline) {
+        auto& retry = *copies_.retry;
+        if (retry.after != Retry::After::sending) return false;
+        auto const times = retry_times(time_, retry.since, deadline);
+        auto const last = std::find_if(times.rbegin(), times.rend(), [&](UtcTime at) {
+            // Within the tolerance of a change, the previous state would count too.
+            auto const settled = time_.latest(at).after_seconds(1);
+            return !optional_candidates(state_, message_, copies_, settled, is_receipt).empty();
+        });
+        if (last == times.rend() || last == times.rbegin()) return false;
+        retry.since = *std::prev(last);
+        copies_.departures.reset();
+        return true;
     }
 
     // A forwarder holds a message in memory only (FORWARD-2).

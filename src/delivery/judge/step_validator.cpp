@@ -93,6 +93,10 @@ public:
             assume_delay(state_, message_, step_.at);
         if (accept_candidate() || needs_no_copy()) return std::nullopt;
         if (is_first_attempt()) {
+            if (step_.kind == ObservationKind::delay) {
+                add_unlogged_predecessors();
+                assume_delay(state_, message_, step_.at);
+            }
             assume_end_of_delay(state_, message_, step_.at);
             if (accept_candidate()) return std::nullopt;
         }
@@ -122,6 +126,20 @@ private:
                std::any_of(message_.copies.begin(), message_.copies.end(), [&](Copies const& one) {
                    return one.is_senders() && !one.has_logged_attempt() && is_here(one);
                });
+    }
+
+    // A message that was sent during an outage has no step until a retry succeeds, but can delay its side.
+    void add_unlogged_predecessors() {
+        for (auto const event : state_.dialog(message_).sends(message_.sent_by)) {
+            MessageKey const key{event, 1};
+            if (message_.key.event <= event) break;
+            if (state_.messages.contains(key)) continue;
+            auto const senders = state_.senders(key);
+            if (!senders.is_certain || senders.possible.front().first != message_.sender) continue;
+            auto& earlier = state_.add_message(key, message_.sender, senders.possible.front().second);
+            // A missing step is reported when the history ends, or mentions that message.
+            check_deadlines(state_, earlier, earlier.copies.front(), step_.at);
+        }
     }
 
     // Only this instance's log is known to be complete up to the step.

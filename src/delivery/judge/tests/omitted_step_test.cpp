@@ -155,6 +155,26 @@ TEST_F(ValidatorTest, AnOmittedRetryCanDelayTheConversation) {
     EXPECT_THAT(verdict(joined({direct(0), acknowledged(2), delayed})), StartsWith("4 "));
 }
 
+TEST_F(ValidatorTest, AMessageSentDuringAnOutageCanDelayTheConversationWithoutAStep) {
+    auto const with_route_from = [&](Seconds when) {
+        std::vector events = {down(0, at_shop), send(5, "m"), up(10, at_shop), send(30, "n")};
+        events.insert(events.end() - (when < 10 ? 3 : 1),
+                      event(when, RouteCreated{{at_shop, "Shop"}, route_to("store")}));
+        set_up({}, events);
+        return verdict({step(30, "shop", "n", Kind::delay)});
+    };
+    EXPECT_EQ(with_route_from(20), "permitted");
+    EXPECT_THAT(with_route_from(2), StartsWith("0 "));
+}
+
+TEST_F(ValidatorTest, WaitsAgainAfterAnUnloggedLocalDuplicate) {
+    set_up({route_to("store")},
+           {send(0, "m"), event(5, DatabaseMoved{{at_shop, "Shop"}, at_store}), restore(80), end(400)});
+    parts.parameters.resend_after = {10};
+    EXPECT_EQ(verdict(joined({direct(0), {delivery(165)}})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), {delivery(185)}})), "2 ACK-1");
+}
+
 TEST_F(ValidatorTest, AnOmittedRetryCanEndADelayOnlyIfItCanFail) {
     auto const with_outage_of = [&](InstanceNumber stopped) {
         set_up({},
