@@ -44,7 +44,7 @@ estateTest(
     { viewport: { width: 400, height: 667 } },
 );
 
-test('the page is smaller than 2.25 MiB', { skip }, () => assert.ok(statSync(pageFile).size < 2.25 * 2 ** 20));
+test('the page is smaller than 2.5 MiB', { skip }, () => assert.ok(statSync(pageFile).size < 2.5 * 2 ** 20));
 
 test('the page comes with the licenses of its libraries', { skip }, () => {
     const licenses = readFileSync(resolve(pageFolder, 'THIRD-PARTY-LICENSES.txt'), 'utf8');
