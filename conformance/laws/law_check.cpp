@@ -190,6 +190,28 @@ std::vector<ReadingProbe> reading_probes() {
         route.broker_instance = identifier;
         route.mirror_address = std::exchange(route.address, own);
     });
+    // No law depends on the remaining readings, but the default profile settles them.
+    add(Reading::dynamic_routing_order, Send{remote}, [&](ScenarioParts& parts, Route& route) {
+        route.remote_service_name = ServiceName(dynamic_routing_service);
+        generation::add_route(parts.searched(), {"Any", {}, {}, {}, remote, {}});
+    });
+    add(Reading::absent_service_outgoing, Drop{}, [](ScenarioParts& parts, Route& route) {
+        parts.database("Parts").services.clear();
+        route.address = Address("LOCAL");
+    });
+    add(Reading::absent_service_incoming, Delay{}, [](ScenarioParts& parts, Route& /*route*/) {
+        parts.database("Parts").services.clear();
+        parts.message.origin_database.reset();
+    });
+    add(Reading::no_match_incoming, Drop{}, [](ScenarioParts& parts, Route& /*route*/) {
+        parts.database("msdb").routes.clear();
+        parts.message.origin_database.reset();
+    });
+    add(Reading::forwarding_inactive, Delay{}, [&](ScenarioParts& parts, Route& /*route*/) {
+        parts.database("msdb").routes.front().address = remote;
+        parts.message_forwarding = MessageForwarding::disabled;
+        parts.message.origin_database.reset();
+    });
     return probes;
 }
 

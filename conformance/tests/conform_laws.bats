@@ -11,9 +11,14 @@ load conform
     shows '^14 laws passed, 0 failed$'
 }
 
-@test "an answer against the default profile fails before the laws are tested" {
-    run -1 conform --laws --impl "$router --answer permitted --reading absent-service-outgoing=drop"
-    shows '^failed: .*absent-service-outgoing=drop.*C-1.*--profile'
+@test "an answer against the default profile fails although it obeys the laws" {
+    local answer
+    for answer in absent-service-outgoing=drop absent-service-incoming=delay no-match-incoming=drop forwarding-inactive=delay \
+        dynamic-routing-order=when-nothing-matches expired-route-existing-conversation=kept; do
+        run -1 conform --laws --impl "${SSBROUTE@Q} serve --reading $answer"
+        shows '^14 laws passed, 0 failed'
+        shows "^failed: the implementation follows $answer, but .*--profile"
+    done
 }
 
 @test "each fault breaks its law, and the counterexample is small" {

@@ -1,8 +1,8 @@
 #include "cli/commands/conform_laws.hpp"
 
 #include <fmt/format.h>
-#include <optional>
 #include <span>
+#include <utility>
 
 #include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
@@ -76,14 +76,15 @@ Expected<LawsResult> test_each_law(conformance::AskForReply const& ask, Profile 
 }
 
 // The laws hold under any readings, so they would not notice an answer that the profile excludes.
-std::optional<LawsResult> excluded_answers(Profile const& followed,
-                                           conformance::PartialProfile const& declared) {
+LawsResult with_excluded_answers(LawsResult result, Profile const& followed,
+                                 conformance::PartialProfile const& declared) {
     auto const excluded = conformance::fully_declared(followed).answers & declared.fixed & ~declared.answers;
-    if (excluded == 0) return std::nullopt;
+    if (excluded == 0) return result;
     conformance::PartialProfile const needed{excluded, excluded};
     auto const objection = objection_to(needed);
-    return LawsResult{false, fmt::format("failed: the implementation follows {}, but {}", text(needed),
-                                         objection.empty() ? "the profile declares otherwise" : objection)};
+    return {false,
+            fmt::format("{}\nfailed: the implementation follows {}, but {}", result.summary, text(needed),
+                        objection.empty() ? "the profile declares otherwise" : objection)};
 }
 
 Expected<LawsResult> test_controls_and_laws(conformance::Implementation& implementation, bool is_strict,
@@ -94,9 +95,9 @@ Expected<LawsResult> test_controls_and_laws(conformance::Implementation& impleme
     if (!failed) return tl::unexpected(failed.error());
     if (failed->empty())
         return conformance::probe_readings(ask, conventions).and_then([&](Profile const& profile) {
-            if (auto result = excluded_answers(profile, options.declared))
-                return Expected<LawsResult>(*result);
-            return test_each_law(ask, profile, is_strict, conventions, output);
+            return test_each_law(ask, profile, is_strict, conventions, output).map([&](LawsResult result) {
+                return with_excluded_answers(std::move(result), profile, options.declared);
+            });
         });
     for (auto const& control : *failed)
         output.line(
