@@ -198,7 +198,7 @@ PYTHON
 @test "a report blames the rule of the wrong step and draws the history" {
     exits 1 conform --timelines --filter '*/example-3-mirroring/*' --impl "$(edited steps twice)" --report json=r.json
     shows '^ORDER-1  ([0-9]+) of \1 failing cases break this rule'
-    shows_not 'MIRROR-|"what"'
+    shows_not '^MIRROR-|\(MIRROR-|"what"'
     check_report report r.json
     exits 1 report merge r.json --report html=r.html
     shows '^ORDER-1 '

@@ -120,7 +120,7 @@ class RecordedHistories(unittest.TestCase):
 
         link = {"from": "here", "to": "one"}
         sends = [event(62 * number, "send", message=f"m{number}", conversation="c1") for number in range(6)]
-        events = [sends[0], event(0, "link-down", **link), *sends[1:], event(400, "link-up", **link), event(600, "advance")]
+        events = [sends[0], event(0, "link-down", **link), *sends[1:], event(400, "link-up", **link), event(900, "advance")]
         group = Path(__file__).resolve().parents[3] / "golden/timelines/restarts.json"
         cls.timeline = json.loads(group.read_text())["timeline"] | {"events": events}
         request = json.dumps({"id": 1, "timeline": cls.timeline})

@@ -65,7 +65,7 @@ formats::Import after_running(std::vector<std::string> const& scripts) {
     std::vector<formats::Source> sources{{"instance.json", empty_instance}};
     for (auto const& script : scripts)
         sources.push_back({fmt::format("{}.sql", sources.size()), without_dynamic_queries(script)});
-    return formats::import({{"(local)", sources}}, test::import_options()).value();
+    return formats::import({{"TEST", sources}}, test::import_options()).value();
 }
 
 // A line for each object that routing depends on. The importer lists system databases once they are
