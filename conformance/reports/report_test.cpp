@@ -66,6 +66,17 @@ TEST(Report, CountsByVerdictAndRule) {
     EXPECT_EQ(summary.by_rule[0].conform, 1U);
 }
 
+TEST(Report, RanksRulesByGoldenCasesBeforeDerivedOnes) {
+    std::vector cases = {case_report(0, "a/b", Verdict::violates),
+                         case_report(1, "derived/a/c/x", Verdict::violates),
+                         case_report(2, "derived/a/c/y", Verdict::violates)};
+    cases[0].rules = {"EXPIRY-1"};
+    auto const ranked = summarize(report_with(cases)).failing_rules;
+    ASSERT_EQ(ranked.size(), 2U);
+    EXPECT_EQ(failures_text(ranked[0]), "EXPIRY-1: 1 of 1 case fails");
+    EXPECT_EQ(failures_text(ranked[1]), "SCOPE-2: 2 of 2 cases fail");
+}
+
 TEST(Report, FrequenciesCompareAddressesAsAddresses) {
     auto one = case_report(0, "a/b", Verdict::conforms);
     one.permitted =

@@ -98,7 +98,11 @@ std::vector<RuleScore> scores_of(Report const& report) {
                                         [&](RuleScore const& entry) { return entry.rule == rule; });
             ++score.cases;
             if (one.verdict == Verdict::conforms) ++score.conform;
-            if (fails_a_rule(report, one)) ++score.failing;
+            bool const is_failing = fails_a_rule(report, one);
+            if (is_failing) ++score.failing;
+            if (is_derived(one.id)) continue;
+            ++score.original_cases;
+            if (is_failing) ++score.original_failing;
         }
     scores.erase(
         std::remove_if(scores.begin(), scores.end(), [](RuleScore const& score) { return score.cases == 0; }),
@@ -106,12 +110,15 @@ std::vector<RuleScore> scores_of(Report const& report) {
     return scores;
 }
 
-// Ranks by the Ochiai coefficient, failing / sqrt(all failures * the rule's cases), without its common
-// factor.
+// A rule ranks high if it has most of the failures, and few other cases. Some golden cases have far more
+// derived cases than others, so those only break ties.
 std::vector<RuleScore> most_failing(std::vector<RuleScore> scores) {
     constexpr std::size_t max_rules = 3;
-    auto const rank = [](RuleScore const& one) {
-        return static_cast<double>(one.failing) / std::sqrt(static_cast<double>(one.cases));
+    auto const weight = [](std::size_t failing, std::size_t cases) {
+        return failing == 0 ? 0.0 : std::pow(failing, 2) / std::sqrt(cases);
+    };
+    auto const rank = [&](RuleScore const& one) {
+        return std::pair(weight(one.original_failing, one.original_cases), weight(one.failing, one.cases));
     };
     std::erase_if(scores, [](RuleScore const& one) { return one.failing == 0; });
     std::stable_sort(scores.begin(), scores.end(),

@@ -163,6 +163,9 @@ struct RuleScore {
     std::size_t conform = 0;
     /// The cases that fail the run with a wrong answer.
     std::size_t failing = 0;
+    /// The same two counts without the derived cases.
+    std::size_t original_cases = 0;
+    std::size_t original_failing = 0;
 };
 
 /// A rule that the answers show to be broken.
