@@ -155,12 +155,17 @@ std::optional<Gap> service_gap(Estate const& estate, Walk const& walk, Hop const
 }
 
 bool depends_on(TableLookup const& lookup, Assumption const& assumption) {
-    return ascii::equal_without_case(lookup.table, assumption.database) &&
-           (assumption.unknown == Unknown::lifetimes ? lookup.route && !lookup.route->lifetime
-                                                     : lookup.is_unnamed);
+    return ascii::equal_without_case(lookup.table, assumption.database) && lookup.is_unnamed;
 }
 
-bool depends_on(Decision const& decision, Assumption const& assumption) {
+bool may_have_expired(Server const& server, TableLookup const& lookup) {
+    return lookup.route && !lookup.route->lifetime && server.facts(lookup.table).lacks_lifetimes;
+}
+
+bool depends_on(Server const& server, Decision const& decision, Assumption const& assumption) {
+    if (assumption.unknown == Unknown::lifetimes)
+        return may_have_expired(server, decision.lookup) ||
+               (decision.looped && may_have_expired(server, *decision.looped));
     if (assumption.unknown == Unknown::statement) return false;  // Hop::doubt is more precise
     if (assumption.unknown == Unknown::services) return decision.misses_service;
     if (assumption.unknown == Unknown::port) return decision.looped.has_value();
@@ -265,7 +270,7 @@ std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop) {
     std::vector<Assumed> found;
     auto const& server = estate.server(hop.server);
     for (auto const& one : server.background.assumptions)
-        if (depends_on(hop.decision, one)) found.push_back(assumed_on(server, one));
+        if (depends_on(server, hop.decision, one)) found.push_back(assumed_on(server, one));
     if (hop.doubt && !hop.inherits_doubt)
         found.push_back(assumed_about(server, hop.decision.lookup.table, *hop.doubt));
     if (!hop.link || !hop.link->to) return found;

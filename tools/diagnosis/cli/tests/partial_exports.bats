@@ -67,7 +67,7 @@ gets() {
     [[ $output != *lifetimes-not-given* ]]
     ssbroute import shop.sql routes.csv >after.json
     run -0 ssbroute diff before.json after.json
-    contains "before.json: no route of 'Shop' has expired"
+    contains "before.json: no route has expired"
 }
 
 @test "grouped rejections are leftovers only if the newest is known to be old" {

@@ -598,6 +598,7 @@ void Server::restore(Background const& background) {
 Background Server::background() const {
     Background result{.facts = facts_};
     bool knows_services = true;
+    bool lacks_lifetimes = false;
     databases_.for_each([&](DatabaseEntry const& entry) {
         if (!is_shown(entry)) return;
         result.facts.databases[entry.name] = facts_of(entry);
@@ -606,11 +607,7 @@ Background Server::background() const {
             if (has_no_contract(entry, service))
                 result.services_without_contract.push_back({entry.name, service.text()});
         });
-        if (entry.facts.lacks_lifetimes)
-            result.assumptions.push_back(
-                {Unknown::lifetimes, entry.name,
-                 fmt::format("no route of {} has expired (the export has no lifetime column)",
-                             in_quotes(entry.name))});
+        lacks_lifetimes = lacks_lifetimes || entry.facts.lacks_lifetimes;
         if (entry.knows_routes) return;
         auto const* route = entry.routes.find(auto_created_local().name);
         bool const is_untouched = entry.routes.size() == 1 && route != nullptr;
@@ -619,6 +616,9 @@ Background Server::background() const {
              fmt::format("{} {} only the default route, AutoCreatedLocal (its routes were not given)",
                          in_quotes(entry.name), is_untouched ? "has" : "started with")});
     });
+    if (lacks_lifetimes)
+        result.assumptions.push_back(
+            {Unknown::lifetimes, "", "no route has expired (an export has no lifetime column)"});
     if (!knows_services)
         result.assumptions.push_back(
             {Unknown::services, "",
