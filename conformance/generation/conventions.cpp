@@ -191,13 +191,12 @@ bool has_time(ScenarioParts const& parts, Test const& is_unusual) {
     std::vector times = {parts.now, parts.message.conversation_begun_at};
     for (auto const& database : parts.databases)
         for (auto const& route : database.routes) times.push_back(route.lifetime);
-    for (auto const& time : times) {
-        if (!time) continue;
+    return has_any(times, [&](auto const& time) {
+        if (!time) return false;
         auto const found = parts.time_spellings.find(*time);
         auto const spelling = found == parts.time_spellings.end() ? time->text() : found->second;
-        if (is_unusual(*time, spelling)) return true;
-    }
-    return false;
+        return is_unusual(*time, spelling);
+    });
 }
 
 bool has_time_beyond_datetime(ScenarioParts const& parts) {

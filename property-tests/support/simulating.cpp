@@ -82,7 +82,7 @@ History drawn_from(Timeline const& timeline, std::uint64_t seed, ProfileOverTime
     return history;
 }
 
-Histories all_histories(Timeline const& timeline, ProfileOverTime const& profile, Bounds bounds) {
+Histories all_histories(Timeline const& timeline, ProfileOverTime const& profile, Bounds const& bounds) {
     auto& recorded = record_timeline(timeline, "--all", profile);
     auto all = explore(timeline, profile, bounds);
     recorded = all.histories;

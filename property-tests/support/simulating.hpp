@@ -42,7 +42,8 @@ ProfileOverTime answering(Answer answer) {
 }
 
 History drawn_from(Timeline const& timeline, std::uint64_t seed, ProfileOverTime const& profile = {});
-Histories all_histories(Timeline const& timeline, ProfileOverTime const& profile = {}, Bounds bounds = {});
+Histories all_histories(Timeline const& timeline, ProfileOverTime const& profile = {},
+                        Bounds const& bounds = {});
 /// The judge's verdict: `permitted`, or else its reason.
 std::string verdict_on(Timeline const& timeline, History const& history);
 /// The same for `check-history --merge-logs`.

@@ -279,7 +279,7 @@ private:
             std::vector<Observation> instead;
             suggest(state_, message_, candidate_steps(state_, message_, copies_, candidate_.at, step_.at),
                     instead);
-            state_.forwarders.record_discard(candidate_.at, step_.at, std::move(instead));
+            state_.forwarders.record_discard(candidate_.at, step_.at, instead);
         } else if (!copies_.origin) {
             message_.discarding_since.erase(place);
         }

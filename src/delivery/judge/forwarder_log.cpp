@@ -1,12 +1,12 @@
 #include "delivery/judge/forwarder_log.hpp"
 
 #include <fmt/format.h>
-#include <utility>
 
 namespace ssbroute::delivery::judge {
 
-void ForwarderLog::record_discard(InstanceNumber instance, UtcTime at, std::vector<Observation> instead) {
-    forwarders_[instance].discards.try_emplace(at, std::move(instead));
+void ForwarderLog::record_discard(InstanceNumber instance, UtcTime at,
+                                  std::vector<Observation> const& instead) {
+    forwarders_[instance].discards.try_emplace(at, instead);
 }
 
 // Part of FORWARD-2. A forwarder's memory is full for at most 90 seconds between two `forward` steps.

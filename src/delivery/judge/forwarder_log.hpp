@@ -14,7 +14,7 @@ class ForwarderLog {
 public:
     void record_forward(InstanceNumber instance, UtcTime at) { forwarders_[instance].forwards.insert(at); }
     /// `instead` has the steps that would have passed the copy on.
-    void record_discard(InstanceNumber instance, UtcTime at, std::vector<Observation> instead);
+    void record_discard(InstanceNumber instance, UtcTime at, std::vector<Observation> const& instead);
 
     /// Needs the whole history, because the steps of different conversations can be listed in any order.
     [[nodiscard]] std::optional<Violation> missing_forward() const;

@@ -882,7 +882,7 @@ private:
         if (end && has_broker_statement(text.substr(*end)))
             findings_.push_back({module.begin + static_cast<std::uint32_t>(*end), Severity::warning,
                                  fmt::format("the Service Broker statements after this END are still in the "
-                                             "body of {}, so they do not run; add GO after END",
+                                             "body of the preceding {}, so they do not run; add GO after END",
                                              definition)});
         else if (auto const* const hidden = children(module).find(Kind::hidden_statement))
             remark(

@@ -33,23 +33,29 @@ inline std::string test_name(::testing::TestParamInfo<std::string> const& info) 
 template <typename Name>
 class ConformanceSuite : public ::testing::TestWithParam<std::string> {
 public:
-    static void SetUpTestSuite() { has_unexcused_skip_ = has_tested_ = false; }
+    static void SetUpTestSuite() { totals() = {}; }
     static void TearDownTestSuite() {
-        if (has_unexcused_skip_ && !has_tested_) GTEST_FAIL() << nothing_tested;
+        if (totals().has_unexcused_skip && !totals().has_tested) GTEST_FAIL() << nothing_tested;
     }
 
 protected:
     static void report(TestResult const& result) {
         if (result.tested_or_listed > 0)
-            has_tested_ = true;
+            totals().has_tested = true;
         else if (result.declined > 0 && result.failure.empty())
-            has_unexcused_skip_ = true;
+            totals().has_unexcused_skip = true;
         report_to_gtest(result);
     }
 
 private:
-    static inline bool has_tested_ = false;
-    static inline bool has_unexcused_skip_ = false;
+    struct Totals {
+        bool has_tested = false;
+        bool has_unexcused_skip = false;
+    };
+    static Totals& totals() {
+        static Totals of_suite;
+        return of_suite;
+    }
 };
 
 struct PermittedMatcher {
