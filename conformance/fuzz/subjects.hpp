@@ -9,6 +9,7 @@
 #include "conformance/generation/padded_scenario.hpp"
 #include "conformance/generation/scenario_parts.hpp"
 #include "conformance/protocol/declared_parameters.hpp"
+#include "conformance/protocol/stop.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 #include "formats/json/timelines/golden_timeline_json.hpp"
 

@@ -222,8 +222,8 @@ PYTHON
     while read -r command; do
         PATH=$PWD/bin:$PATH run sh -c "$(sed "s/--time 60/--seed 1 --first/; s/--report/--max-failures 1 &/" <<<"$command")"
         echo "$output" >>all.txt
-        [ "$status" -eq "$(grep -c adapter <<<"$command")" ]
+        [ "$status" -eq "$(grep -c "adapter\|recording" <<<"$command")" ]
     done < <(grep '^ssbroute ' "$guide")
     grep -qxF "$(grep '^    not permitted' "$guide")" all.txt
-    grep -qxF "$(grep '^warning: ' "$guide")" all.txt
+    grep -qxF "$(grep '^the recording is' "$guide")" all.txt
 }
