@@ -68,7 +68,8 @@ TEST(IndependenceTest, SplitKeepsEachRouteChangeAtItsEvent) {
                     {start, SendMessage{"n", 1}},
                     {start, SendMessage{"o", 0}},
                     {start, RouteCreated{{0, "Shop"}, route("R").to("Parts").at("TCP://b:1")}}};
-    auto const only = split(Timeline::create(std::move(parts)).value(), {{0}}).at(0);
+    auto const timeline = Timeline::create(std::move(parts)).value();
+    auto const only = split(timeline, {{0}}).at(0);
     auto const routes_after = [&](std::size_t events) {
         Message const message{.origin_database = "Shop", .to_service_name = ServiceName("Parts")};
         return only.instance_for(message, 0, events).database("Shop")->routes.size();
