@@ -126,12 +126,14 @@ private:
             return;
         }
         add(Kind::delay, Effect::delay).step.rules_over_time.insert(RuleOverTime::delay_1);
+        bool const is_repeat = requests_route(decision) && is_fruitless_repeat(decision.decided.service);
         candidates_.back().owes_request = requests_route(decision);
+        candidates_.back().ends_request = is_repeat;
         if (!copies_.origin && copies_.attempts > 0) add_discard(Effect::discard);
         if (!requests_route(decision)) return;
         auto& candidate = add(Kind::request_route, Effect::request_route, decision.decided.service.text());
         candidate.step.rules_over_time.insert(RuleOverTime::dynamic_1);
-        if (is_fruitless_repeat(decision.decided.service))
+        if (is_repeat)
             candidate.broken_rule = {
                 RuleOverTime::dynamic_1,
                 "a request is repeated only after the timeout (fruitless-request=after-time-out)"};
@@ -459,9 +461,12 @@ private:
         bool const was_waiting = copies_.waiting == 1 && request->previous_end < time_.earliest(since);
         if (copies_.awaited_request != request->serial && !was_waiting) return false;
         auto const timeout = std::max<Seconds>(state_.parameters().match_again_after, 1);
-        bool const has_other_cause =
-            state_.matches_early || (at_.unix_seconds() - since.unix_seconds()) % timeout == 0 ||
-            time_.may_be_down(instance_, since, at_) || time_.earliest(end) <= copies_.last_arrival;
+        // A request that follows its `delay` has the same cause.
+        bool const may_be_due = since == at_ ? !copies_.retry->ends_request
+                                             : (at_.unix_seconds() - since.unix_seconds()) % timeout == 0;
+        bool const has_other_cause = state_.matches_early || may_be_due ||
+                                     time_.may_be_down(instance_, since, at_) ||
+                                     time_.earliest(end) <= copies_.last_arrival;
         return at_ < end.after_seconds(1) && !has_other_cause && reads(FruitlessRequest::after_time_out);
     }
 
@@ -485,7 +490,7 @@ bool CandidateStep::matches(Observation const& recorded) const {
         std::find(synonyms.begin(), synonyms.end(), recorded.kind) == synonyms.end())
         return false;
     bool const has_same_member = entry(recorded.kind).object == entry(step.kind).object;
-    // The reason for a discard is free text, but the two reasons of LOOP-2 must be true.
+    // The reason for a discard is free text, but two reasons are reserved for LOOP-2.
     bool const is_free_text =
         step.kind == ObservationKind::discard &&
         (!step.object.empty() || (recorded.object != "lifetime" && recorded.object != "forward count"));

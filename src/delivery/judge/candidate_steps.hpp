@@ -50,6 +50,8 @@ struct CandidateStep {
     bool needs_timeout = false;
     /// The decision ended at MATCH-4, so the instance must request a route.
     bool owes_request = false;
+    /// A `delay` that no request may accompany (fruitless-request).
+    bool ends_request = false;
     /// The identifier that the conversation keeps if this is the initiator's copy.
     std::optional<BrokerIdentifier> kept = std::nullopt;
     /// Where the step happens, and where a departing copy arrives.

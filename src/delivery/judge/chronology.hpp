@@ -138,6 +138,10 @@ public:
     [[nodiscard]] std::optional<MessageKey> message(std::string const& id) const;
     [[nodiscard]] std::string id_of(MessageKey message) const;
     [[nodiscard]] SendMessage const& send(MessageKey message) const { return messages_.send(message.event); }
+    /// Whether the reply's `send` event names the database, or names none.
+    [[nodiscard]] bool may_send(MessageKey reply, DatabaseNumber database) const {
+        return !send(reply).from || timeline_.after(reply.event).database(*send(reply).from) == database;
+    }
     [[nodiscard]] MessageKey last_message_of(std::size_t event) const {
         return {event, messages_.send(event).count.value_or(1)};
     }

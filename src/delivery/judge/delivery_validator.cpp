@@ -161,29 +161,24 @@ private:
         std::erase_if(result, [&](Target const& one) {
             auto const first = first_deliveries_.find({send.conversation, one.side});
             bool const has_received = first != first_deliveries_.end() && first->second <= latest;
-            return !(has_received || may_hold) || !is_named(reply, one) ||
+            return !(has_received || may_hold) || !time_.may_send(reply, one.side.database) ||
                    one.side < time_.timeline().after(reply.event).incarnation(one.side.database);
         });
         return result;
     }
 
-    [[nodiscard]] bool is_named(MessageKey reply, Target target) const {
-        auto const& from = time_.send(reply).from;
-        return !from || time_.timeline().after(reply.event).database(*from) == target.side.database;
-    }
-
-    // The conversation's only possible target, unless it is restored during the conversation.
-    std::optional<Target> only_target(std::size_t conversation) {
-        auto const all = targets(conversation);
-        if (all.size() != 1 || time_.end_of(all.front().side) != never()) return std::nullopt;
+    // The conversation's only possible target until the reply is sent, unless it is restored by then.
+    std::optional<Target> only_target(MessageKey reply) {
+        auto const by = time_.latest(time_.time_of(reply.event));
+        auto const all = targets(time_.send(reply).conversation, by);
+        if (all.size() != 1 || time_.end_of(all.front().side) <= by) return std::nullopt;
         return all.front();
     }
 
     bool is_certainly_sent(MessageKey key) {
-        auto const& send = time_.send(key);
-        if (send.sent_by == SentBy::initiator) return true;
-        auto const target = only_target(send.conversation);
-        return target && is_named(key, *target) && follows_delivery(key, *target);
+        if (time_.send(key).sent_by == SentBy::initiator) return true;
+        auto const target = only_target(key);
+        return target && time_.may_send(key, target->side.database) && follows_delivery(key, *target);
     }
 
     // Whether the reply's `send` event comes after the first delivery in the target.
@@ -224,10 +219,11 @@ private:
         auto const order = id(RuleOverTime::order_1);
         if (delivered_.contains({key, database}))
             return Violation{{order}, "the message has already been delivered in this database"};
-        if (send.sent_by == SentBy::target && !only_target(send.conversation)) return std::nullopt;
         auto const found = last_delivered_.find({send.conversation, send.sent_by, database});
         auto const last =
             found == last_delivered_.end() ? std::nullopt : std::optional(found->second.message);
+        if (send.sent_by == SentBy::target && !only_target(std::max(key, last.value_or(key))))
+            return std::nullopt;
         if (last && key < *last) return Violation{{order}, "a later message has already been delivered"};
         if (last && time_.latest(at) < found->second.at)
             return Violation{{order},
@@ -281,7 +277,7 @@ private:
             last = std::max(last, std::optional(one->second.message));
         auto const key = first_sent_after(conversation, side, last);
         auto const all = key ? targets(conversation) : std::vector<Target>();
-        if (all.empty()) return std::nullopt;
+        if (all.empty() || (side == SentBy::target && all.size() > 1)) return std::nullopt;
         auto const due = deadline(*key, last, all);
         if (due == never() || may_have_ended(conversation, all, due)) return std::nullopt;
         return std::pair(*key, due);
@@ -319,7 +315,7 @@ private:
         auto const in_order_from = last ? last_delivery_times_.at({send.conversation, send.sent_by}) : sent;
         bool const may_overtake = last && time_.earliest(sent) <= in_order_from;
         bool const may_arrive_early =
-            (last && begin < own.works_from) || (may_overtake && since < own.never_remote_from);
+            may_overtake && (begin < own.works_from || since < own.never_remote_from);
         bool const may_be_lost = may_meet_failure(own, key, last);
         if (parameters.resend_after.empty() && (since < own.lossless_from || may_arrive_early || may_be_lost))
             return never();

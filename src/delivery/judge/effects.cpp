@@ -43,8 +43,8 @@ Copies& create_response(HistoryState& state, MessageRecord& message, Part part, 
             std::max(copies.spare_until, std::optional(chronology.after_grace(from, chronology.latest(now))));
         return copies;
     }
+    copies.last_seen = copies.waiting == 0 ? now : std::max(copies.last_seen, now);
     ++copies.waiting;
-    copies.last_seen = now;
     return copies;
 }
 
@@ -111,6 +111,7 @@ public:
                 if (one.copies->origin == copies_.origin) merge_fresh_copies(*one.copies);
         }
         record_acknowledgement_departure();
+        if (is_early_retry() && !may_end_request()) state_.matches_early = true;
         if (copies_.is_senders()) record_at_sender();
         record_partners();
         if (makes_progress(candidate_.effect))
@@ -134,6 +135,19 @@ private:
         return step_.kind == ObservationKind::delay || step_.kind == ObservationKind::request_route;
     }
 
+    // Whether the step matches a delayed message again before its timeout.
+    [[nodiscard]] bool is_early_retry() const {
+        return copies_.is_delayed() && !was_fresh_ && candidate_.effect != Effect::discard &&
+               state_.chronology.latest(copies_.retry->since) < step_.at &&
+               state_.chronology.latest(step_.at) < delay_1(copies_.retry->since, state_.parameters());
+    }
+    [[nodiscard]] bool may_end_request() const {
+        auto const* request =
+            state_.requests.latest(candidate_.at, state_.decision_input(message_, copies_).service);
+        return request != nullptr && !state_.requests.is_certainly_pending(*request, step_.at) &&
+               state_.chronology.earliest(step_.at) <= state_.requests.time_of(request->last_end);
+    }
+
     void record_acknowledgement_departure() {
         if (copies_.part != Part::acknowledgement) return;
         for (auto const& one : candidates_)
@@ -144,19 +158,9 @@ private:
 
     void record_at_sender() {
         auto& side = state_.side(message_);
-        if (copies_.is_delayed()) {
-            --side.delayed_messages;
-            // A broker with a shorter timeout may match again at any time, even when the next message is
-            // sent.
-            auto const due = delay_1(copies_.retry->since, state_.parameters());
-            bool const is_early = state_.chronology.latest(copies_.retry->since) < step_.at &&
-                                  state_.chronology.latest(step_.at) < due;
-            if (is_early && is_delay()) side.may_resume_silently = true;
-            auto const* request =
-                state_.requests.latest(candidate_.at, state_.decision_input(message_, copies_).service);
-            if (is_early && request != nullptr && state_.requests.is_certainly_pending(*request, step_.at))
-                state_.matches_early = true;
-        }
+        if (copies_.is_delayed()) --side.delayed_messages;
+        // A broker with a shorter timeout may match again at any time, even when the next message is sent.
+        if (is_early_retry() && is_delay()) side.may_resume_silently = true;
         bool const may_have_joined =
             !all([](CandidateStep const& one) { return one.effect != Effect::join_delay; });
         if (is_delay()) {
@@ -231,7 +235,8 @@ private:
         bool const follows_delay = keeps_deadline ? copies_.retry->follows_delay : is_delay();
         auto const failure = candidate_.partner ? Retry::After::mirror_failure : Retry::After::failure;
         bool const are_all_delayed = copies_.waiting == 1 || copies_.awaited_request;
-        copies_.retry = {is_delay() ? Retry::After::delay : failure, since, follows_delay};
+        copies_.retry = {is_delay() ? Retry::After::delay : failure, since, follows_delay,
+                         !all([](CandidateStep const& one) { return !one.ends_request; })};
         copies_.awaited_request.reset();
         if (!is_delay()) {
             ++copies_.attempts;
@@ -273,13 +278,14 @@ private:
     // FORWARD-2 limits a forwarder's discards, both of one message and of all of them.
     void record_load() {
         std::pair const place(copies_.part, candidate_.at);
-        if (step_.kind == ObservationKind::forward) state_.forwarders.record_forward(candidate_.at, step_.at);
+        if (step_.kind == ObservationKind::forward)
+            state_.forwarders.record_forward(candidate_.at, message_.conversation, step_.at);
         if (all([](CandidateStep const& one) { return one.effect == Effect::discard_under_load; })) {
             message_.discarding_since.emplace(place, step_.at);
             std::vector<Observation> instead;
             suggest(state_, message_, candidate_steps(state_, message_, copies_, candidate_.at, step_.at),
                     instead);
-            state_.forwarders.record_discard(candidate_.at, step_.at, instead);
+            state_.forwarders.record_discard(candidate_.at, message_.conversation, step_.at, instead);
         } else if (!copies_.origin) {
             message_.discarding_since.erase(place);
         }
@@ -498,6 +504,8 @@ void record_acknowledgement_arrival(HistoryState& state, MessageRecord const& me
 
 void record_acknowledged(HistoryState& state, MessageRecord& message, UtcTime at) {
     message.acknowledged_at = std::min(message.acknowledged_at, at);
+    // After the lifetime, the sender's copy only shows when its expiry is due.
+    if (state.chronology.has_expired(message.key, at)) return;
     for (auto& one : message.copies) {
         if (!one.is_senders()) continue;
         if (one.is_delayed() || first_omitted_retry(state, message, one, at, Effect::delay)) {
@@ -545,25 +553,26 @@ void record_acknowledge_events(HistoryState& state, MessageRecord& message, UtcT
         NetworkView const view{event, chronology.time_of(event)};
         if (until < view.now) return;
         auto const& by = std::get<Acknowledge>(chronology.timeline().events()[event].kind).by;
-        std::size_t acknowledgers = 0;
+        std::vector<Receipt> acknowledgers;
+        std::vector<Receipt> certain;
         for (auto const& receipt : message.receipts) {
             auto const database = receipt.database.database;
             if (receipt.is_stray || chronology.latest(view.now) < receipt.arrived) continue;
             if (by && chronology.network(view).database(*by) != database) continue;
             bool const is_removed = receipt.database < chronology.incarnation(database, view);
-            if (by && is_removed) continue;
-            bool const is_certain = !is_removed && state.precedes(receipt, message.key.event, event);
+            if ((by && is_removed) || state.follows_any(receipt, certain)) continue;
+            acknowledgers.push_back(receipt);
+            if (!is_removed && state.precedes(receipt, message.key.event, event)) certain.push_back(receipt);
+        }
+        for (auto const& receipt : acknowledgers)
             create_response(
                 state, message, Part::acknowledgement, receipt.database, receipt.at, {view},
-                is_certain && acknowledgers == 0 &&
+                !certain.empty() && acknowledgers.size() == 1 &&
                     chronology.latest(view.now) < state.end_of_receiver(message, receipt.database));
-            ++acknowledgers;
-            if (is_certain) break;
-        }
         // The arrival may still be logged, or inferred from the acknowledgement, unless a later event is due.
         auto const next = message.acknowledge_events + 1;
         bool const is_last = next == events.size() || until < chronology.time_of(events[next]);
-        if (acknowledgers == 0 && is_last &&
+        if (acknowledgers.empty() && is_last &&
             chronology.earliest(until) <= chronology.latest(view.now.after_seconds(grace)))
             return;
     }

@@ -4,9 +4,22 @@
 
 namespace ssbroute::delivery::judge {
 
-void ForwarderLog::record_discard(InstanceNumber instance, UtcTime at,
+void ForwarderLog::record_forward(InstanceNumber instance, std::size_t conversation, UtcTime at) {
+    auto& log = forwarders_[instance];
+    Forwards const first{conversation, log.discarded_conversations.contains({at, conversation})};
+    auto& forwards = log.forwards.try_emplace(at, first).first->second;
+    if (forwards.conversation != conversation) forwards = {};
+    forwards.precede_discard = false;
+}
+
+void ForwarderLog::record_discard(InstanceNumber instance, std::size_t conversation, UtcTime at,
                                   std::vector<Observation> const& instead) {
-    forwarders_[instance].discards.try_emplace(at, instead);
+    auto& log = forwarders_[instance];
+    log.discards.try_emplace(at, instead);
+    log.discarded_conversations.emplace(at, conversation);
+    auto const same = log.forwards.find(at);
+    if (same != log.forwards.end() && same->second.conversation == conversation)
+        same->second.precede_discard = true;
 }
 
 // Part of FORWARD-2. A forwarder's memory is full for at most 90 seconds between two `forward` steps.
@@ -15,8 +28,11 @@ std::optional<Violation> ForwarderLog::missing_forward() const {
         for (auto const& [first, unused] : log.discards) {
             auto const late = log.discards.upper_bound(first.after_seconds(grace));
             if (late == log.discards.end()) break;
-            auto const forward = log.forwards.lower_bound(first);
-            if (forward != log.forwards.end() && *forward <= late->first) continue;
+            auto next = log.forwards.lower_bound(first);
+            if (next != log.forwards.end() && next->first == first && next->second.precede_discard) ++next;
+            if (next != log.forwards.end() &&
+                (next->second.follow_discard ? next->first < late->first : next->first <= late->first))
+                continue;
             return Violation{
                 {id(RuleOverTime::forward_2)},
                 fmt::format("the forwarder has only discarded copies since {}, so it had to pass "

@@ -67,6 +67,12 @@ bool HistoryState::precedes(Receipt const& receipt, std::size_t send_event, std:
     return receipt.is_certain && (receipt.arrived < at || (is_in_transit && send_event < event));
 }
 
+bool HistoryState::follows_any(Receipt const& receipt, std::vector<Receipt> const& earlier) const {
+    return std::any_of(earlier.begin(), earlier.end(), [&](Receipt const& one) {
+        return one.at == receipt.at || chronology.latest(one.arrived) < receipt.arrived;
+    });
+}
+
 Senders HistoryState::senders(MessageKey key) const {
     auto const& send = chronology.send(key);
     if (send.sent_by == SentBy::initiator)
@@ -75,10 +81,9 @@ Senders HistoryState::senders(MessageKey key) const {
                 true};
     auto const at = chronology.time_of(key.event);
     Senders result;
+    std::vector<Receipt> certain;
     for (auto const& [receipt, event] : conversations_[send.conversation].targets) {
-        if (send.from &&
-            chronology.timeline().after(key.event).database(*send.from) != receipt.database.database)
-            continue;
+        if (!chronology.may_send(key, receipt.database.database) || follows_any(receipt, certain)) continue;
         if (receipt.database < chronology.incarnation(receipt.database.database, {key.event, at})) continue;
         auto const end = end_of_target(send.conversation, receipt.database);
         if (chronology.latest(at) < receipt.arrived) continue;
@@ -87,9 +92,9 @@ Senders HistoryState::senders(MessageKey key) const {
             continue;
         }
         result.possible.emplace_back(receipt.database, receipt.at);
-        result.is_certain = precedes(receipt, event, key.event) && chronology.latest(at) < end;
-        if (result.is_certain) break;
+        if (precedes(receipt, event, key.event) && chronology.latest(at) < end) certain.push_back(receipt);
     }
+    result.is_certain = !certain.empty();
     return result;
 }
 
@@ -120,7 +125,10 @@ std::optional<MessageKey> HistoryState::predecessor(MessageRecord const& message
         auto const from = senders(key);
         // A refused target that sends this message had not ended at the earlier event either.
         if (!from.refused.empty() && from.refused.front().first == message.sender) return key;
-        if (from.is_certain && from.possible.size() == 1 && from.possible.front().first == message.sender)
+        if (!from.is_certain) continue;
+        // Of the same targets, the same one was reached first for both events.
+        if (from.possible.size() == 1 ? from.possible.front().first == message.sender
+                                      : from.possible == senders(message.key).possible)
             return key;
     }
     return std::nullopt;
@@ -161,12 +169,14 @@ UtcTime HistoryState::end_of_target(std::size_t conversation, Incarnation target
     return std::min(chronology.end_of(target), refusal_of(conversation, target));
 }
 
-UtcTime HistoryState::end_of_target_at(std::size_t conversation, InstanceNumber instance, UtcTime at) const {
+bool HistoryState::may_reject(MessageKey reply, InstanceNumber instance, UtcTime at) const {
+    auto const conversation = chronology.send(reply).conversation;
     auto end = never();
     for (auto const& [receipt, event] : conversations_[conversation].targets)
-        if (may_be_at(receipt.database.database, instance, at))
+        if (chronology.may_send(reply, receipt.database.database) &&
+            may_be_at(receipt.database.database, instance, at))
             end = std::min({end, end_of(conversation), end_of_target(conversation, receipt.database)});
-    return end;
+    return end <= chronology.latest(chronology.time_of(reply.event));
 }
 
 UtcTime HistoryState::end_of_sender(MessageRecord const& message) const {

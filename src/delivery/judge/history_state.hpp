@@ -44,6 +44,8 @@ struct Retry {
     UtcTime since;
     /// That attempt was delayed, so the matching timeout applies even after a later query.
     bool follows_delay = false;
+    /// That attempt was the one at the end of a request, which must not make a new request.
+    bool ends_request = false;
 };
 
 /// All copies of a message, its acknowledgement or its error in one place. A step does not identify the copy
@@ -228,6 +230,8 @@ public:
     Receipt* doubtful_predecessor(MessageRecord const& message, Incarnation database);
     /// Whether an arrival came before an event, rather than at the same instant after it.
     [[nodiscard]] bool precedes(Receipt const& receipt, std::size_t send_event, std::size_t event) const;
+    /// Whether an arrival certainly came after one of the receipts that are listed before it.
+    [[nodiscard]] bool follows_any(Receipt const& receipt, std::vector<Receipt> const& earlier) const;
 
     // The end of a conversation.
     /// When the conversation ends for at least one side.
@@ -236,9 +240,8 @@ public:
     [[nodiscard]] UtcTime refusal_of(std::size_t conversation, Incarnation target) const;
     /// When a target is refused or restored.
     [[nodiscard]] UtcTime end_of_target(std::size_t conversation, Incarnation target) const;
-    /// When the first of the targets that may be at the instance at that time may end, or `never`.
-    [[nodiscard]] UtcTime end_of_target_at(std::size_t conversation, InstanceNumber instance,
-                                           UtcTime at) const;
+    /// Whether a target that may be at the instance at that time may have ended by the reply's `send` event.
+    [[nodiscard]] bool may_reject(MessageKey reply, InstanceNumber instance, UtcTime at) const;
     /// The time from which the sender has no obligations.
     [[nodiscard]] UtcTime end_of_sender(MessageRecord const& message) const;
     /// The time from which the receiving database has no obligations.

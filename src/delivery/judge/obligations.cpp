@@ -242,7 +242,7 @@ private:
                 return missed(*deadline);
             }
         }
-        if (!copies_.origin && now_) lose_in_outage(*now_);
+        if (!copies_.is_senders() && now_) lose_in_outage(*now_);
         return std::nullopt;
     }
 
@@ -269,7 +269,8 @@ private:
         return true;
     }
 
-    // A forwarder holds a message in memory only (FORWARD-2).
+    // Only the sender's copy is durable (FORWARD-2). A response may still leave its database after the
+    // restart, or with the database before the outage.
     void lose_in_outage(UtcTime now) {
         if (!time_.may_be_down(copies_.at, copies_.last_seen, now)) return;
         copies_.retry.reset();
@@ -277,7 +278,11 @@ private:
         copies_.awaited_request.reset();
         auto const outage = time_.next_outage(copies_.at, time_.latest(copies_.last_seen).after_seconds(1));
         if (time_.earliest(now) <= outage.down) return;
-        copies_.waiting = 0;
+        if (copies_.origin &&
+            (time_.hosts(*copies_.origin, time_.view_at(outage.down)) != std::set{copies_.at} ||
+             time_.earliest(now) <= time_.noticed(time_.after_grace(*copies_.origin, outage.down))))
+            return;
+        copies_.waiting = copies_.spare = 0;
         copies_.may_be_held = false;
     }
 
@@ -492,7 +497,8 @@ std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const
     if (queued == message.copies.end()) return std::nullopt;
     auto const deadline = std::max(deadline_after_wait(state.parameters(), *queued),
                                    deadline_after_change(chronology, chronology.noticed(expires)));
-    if (chronology.timeline().end() < deadline || state.side(message).expired_at <= deadline ||
+    if (chronology.timeline().end() < deadline ||
+        std::min(state.side(message).expired_at, message.acknowledged_at) <= deadline ||
         chronology.earliest(expires) <= chronology.time_of(message.key.event))
         return std::nullopt;
     auto other_end =

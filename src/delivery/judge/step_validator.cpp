@@ -413,7 +413,8 @@ public:
         auto const instance = chronology.instance(step.instance);
         if (auto violation = check_names(chronology, step, key, instance)) return violation;
         if (auto violation = times_.accept(chronology, *key, *instance, step.at)) return violation;
-        if (auto violation = check_step(*key, *instance, step)) return unless_guessed(*key, *violation);
+        if (auto violation = check_step(*key, *instance, step))
+            return unless_guessed(*key, *violation, &step);
         return std::nullopt;
     }
 
@@ -474,13 +475,23 @@ private:
         return violation;
     }
 
-    // A violation is in doubt if the sender of one of the conversation's replies was a guess.
-    [[nodiscard]] Violation unless_guessed(MessageKey key, Violation violation) const {
-        auto const guess = guesses_.find(state_.chronology.send(key).conversation);
-        if (guess == guesses_.end()) return violation;
+    // A guessed sender affects the conversation's replies, and the acknowledgements that a reply can carry.
+    [[nodiscard]] Violation unless_guessed(MessageKey key, Violation violation,
+                                           Observation const* step = nullptr) const {
+        auto const& time = state_.chronology;
+        auto const guess = guesses_.find(time.send(key).conversation);
+        bool const may_be_carried = step != nullptr && step->part == Part::acknowledgement &&
+                                    state_.parameters().acknowledgements == Acknowledgements::at_once;
+        if (guess == guesses_.end() || (time.send(key).sent_by == SentBy::initiator && !may_be_carried))
+            return violation;
+        auto const fault = step == nullptr
+                               ? "lacks a step"
+                               : fmt::format("has a wrong `{}` on {} at {}", entry(step->kind).word,
+                                             step->instance, step->at.text());
         violation.reason = fmt::format(
-            "cannot tell which of two targets at one instance sent {}; add `from` to its `send` event",
-            state_.chronology.id_of(guess->second));
+            "cannot tell which of two targets at one instance sent {}; add `from` to its `send` event "
+            "(with one of them, {} {}: {})",
+            time.id_of(guess->second), time.id_of(key), fault, violation.reason);
         violation.is_undecided = true;
         return violation;
     }
@@ -500,6 +511,7 @@ private:
                 if (sender.database != message->sender.database)
                     guesses_.try_emplace(message->conversation, key);
             }
+            if (message != nullptr) message->is_given_up = rejected_replies_.contains(key);
             return message;
         };
         if (auto* message = add()) return message;
@@ -546,14 +558,9 @@ private:
 
     // A target whose side has ended may reject a `send` event, even if its own arrival was not logged.
     bool rejects_reply(MessageKey key, InstanceNumber instance, Observation const& step) {
-        auto const& time = state_.chronology;
-        if (!gives_up(step) && !gives_up_expired(time, key, step)) return false;
-        auto const has_ended = [&] {
-            return state_.end_of_target_at(time.send(key).conversation, instance, step.at) <=
-                   time.latest(step.at);
-        };
-        if (!has_ended()) assume_target(key, instance);
-        return has_ended() && rejected_replies_.insert(key).second;
+        if (!gives_up(step) && !gives_up_expired(state_.chronology, key, step)) return false;
+        if (!state_.may_reject(key, instance, step.at)) assume_target(key, instance);
+        return state_.may_reject(key, instance, step.at) && rejected_replies_.insert(key).second;
     }
 
     std::optional<Violation> finish_copies(MessageRecord& message) {
@@ -578,8 +585,14 @@ private:
             if (chronology.last_message_of(event) < key) continue;
             auto const senders = state_.senders(key);
             if (!senders.is_certain || !senders.refused.empty()) continue;
-            auto const& [sender, at] = senders.possible.back();
-            if (auto violation = finish_copies(state_.add_message(key, sender, at))) return violation;
+            // A step is missing only if every possible sender owes one.
+            std::optional<Violation> violation;
+            for (auto one = senders.possible.rbegin(); one != senders.possible.rend(); ++one) {
+                state_.messages.erase(key);
+                violation = finish_copies(state_.add_message(key, one->first, one->second));
+                if (!violation) break;
+            }
+            if (violation) return violation;
         }
         return std::nullopt;
     }

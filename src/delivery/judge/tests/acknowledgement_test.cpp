@@ -191,5 +191,26 @@ TEST_F(CarriedAcknowledgementTest, NeitherUsesUpNorRequiresADelayedCopy) {
     EXPECT_EQ(verdict(joined({carried, arrival(64), arrival(70)})), "15 FORWARD-2");
 }
 
+TEST_F(ValidatorTest, LetsAnAcknowledgementOutlastAnOutageBy90Seconds) {
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    set_up({route_to("store")}, {send(0, "m"), down(10, at_store), up(20, at_store), end(900)});
+    EXPECT_EQ(verdict(joined({direct(0), pinning(110)})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), pinning(112)})), "2 ACK-1");
+
+    auto const retried_after = [&](Event const& change) {
+        set_up({route_to("store")},
+               {send(0, "m"), cut(3), change, down(10, at_store), up(20, at_store), repair(30), end(900)});
+        return joined({direct(0), {answer(5, "store", Kind::unreachable, "shop")}});
+    };
+    EXPECT_EQ(verdict(joined({retried_after(end(7)), pinning(800)})), "3 ACK-1");
+    // The database has left the instance that goes down.
+    auto const failed = retried_after(fail_over(7));
+    parts.events.insert(parts.events.begin() + 2, event(7, RoleChanged{at_store, MirrorRole::mirror}));
+    EXPECT_EQ(
+        verdict(joined(
+            {failed, {answer(800, "spare", Kind::send, "shop"), answer(800, "shop", Kind::pin, guid_1)}})),
+        "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -116,5 +116,25 @@ TEST_F(ValidatorTest, DeliveriesExcuseAMessageThatCanHaveOvertakenItsPredecessor
     EXPECT_EQ(deliveries({step(0, "shop", "m", Kind::deliver, "Parts")}), "missing ACK-1");
 }
 
+TEST_F(ValidatorTest, DeliveriesDoNotExcuseALossWithAnOutageBeforeThePredecessor) {
+    auto const second_sent_at = [&](Seconds when) {
+        set_up({route_to("store")}, {cut(0), send(0, "m"), repair(10), send(when, "n"), end(900)});
+        return deliveries({delivery(20)});
+    };
+    EXPECT_EQ(second_sent_at(21), "permitted");
+    EXPECT_EQ(second_sent_at(22), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, DeliveriesOrderTheRepliesThatPrecedeARestore) {
+    History const reversed = {delivery(0), step(30, "shop", "s", Kind::deliver, "Shop"),
+                              step(40, "shop", "r", Kind::deliver, "Shop")};
+    set_up({route_to("hub")}, {send(0, "m"), send_reply(5, "r"), send_reply(20, "s"), restore(500)});
+    EXPECT_EQ(deliveries(reversed), "1 ORDER-1");
+    // A new target sends the second reply.
+    set_up({route_to("hub")},
+           {send(0, "m"), send_reply(5, "r"), restore(10), send(15, "n"), send_reply(20, "s")});
+    EXPECT_EQ(deliveries(reversed), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

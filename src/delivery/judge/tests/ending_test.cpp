@@ -299,5 +299,29 @@ TEST_F(ValidatorTest, ReturnsAnErrorForTheSendersOwnDropOnlyAfterLoop1) {
     EXPECT_EQ(verdict(history), "1 FORWARD-2");
 }
 
+TEST_F(ValidatorTest, RejectsTheExpiryOfAReplyThatNoTargetSent) {
+    parts.conversations[0].lifetime = 60;
+    History const expiry = {step(60, "store", "r", Kind::expire)};
+    set_up({route_to("store")}, {cut(0), send(0, "m"), send_reply(5, "r"), repair(10)});
+    EXPECT_EQ(verdict(joined({{step(0, "shop", "m", Kind::unreachable, "store")}, direct(10), expiry})),
+              "3 ACK-1");
+    set_up({route_to("store")}, {send(0, "m"), send_reply(60, "r")});
+    EXPECT_EQ(verdict(joined({direct(0), expiry})), "permitted");
+}
+
+// The expiry is due 90 seconds after the resend at second 60.
+TEST_F(ValidatorTest, RequiresAnExpiryThatWasDueBeforeTheAcknowledgement) {
+    parts.parameters.resend_after = {60};
+    parts.conversations[0].lifetime = 10;
+    auto const acknowledged_at = [&](Seconds when, History const& before = {}, History const& after = {}) {
+        set_up({route_to("store")}, {send(0, "m"), event(when, Acknowledge{"m"}), end(900)});
+        return verdict(joined({direct(0), before, pinning(when), after}));
+    };
+    EXPECT_EQ(acknowledged_at(150), "permitted");
+    EXPECT_EQ(acknowledged_at(151), "missing LOOP-2");
+    EXPECT_EQ(acknowledged_at(500, {step(10, "shop", "m", Kind::expire)}), "permitted");
+    EXPECT_EQ(acknowledged_at(500, {}, {step(800, "shop", "m", Kind::expire)}), "4 LOOP-2");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

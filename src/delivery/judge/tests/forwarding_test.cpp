@@ -145,5 +145,32 @@ TEST_F(ValidatorTest, AcceptsGoRoundOnlyInALoop) {
     EXPECT_EQ(verdict(stopped), "permitted");
 }
 
+TEST_F(ValidatorTest, OrdersAForwardAndADiscardInOneSecondOnlyWithinAConversation) {
+    auto const at_hub_at = [](Seconds when, std::string const& message, Kind kind) {
+        History steps = {step(when, "shop", message, Kind::send, "hub"),
+                         step(when, "hub", message, kind, kind == Kind::forward ? "store" : "")};
+        if (kind == Kind::forward) steps.push_back(delivery(when, message));
+        return steps;
+    };
+    add_second_conversation();
+    // Message f is forwarded, and the others are discarded.
+    auto const forwarded_at = [&](Seconds when, std::size_t conversation, std::ptrdiff_t place) {
+        std::vector events = {send(0, "m"), send(300, "n")};
+        events.insert(events.begin() + 1, event(when, SendMessage{"f", conversation}));
+        set_up({route_to("hub")}, std::move(events));
+        auto history = joined({at_hub_at(0, "m", Kind::discard), at_hub_at(300, "n", Kind::discard)});
+        auto forward = at_hub_at(when, "f", Kind::forward);
+        if (conversation == 0) forward.back().kind = Kind::hold;
+        history.insert(history.begin() + place, forward.begin(), forward.end());
+        return verdict(history);
+    };
+    EXPECT_EQ(forwarded_at(0, 0, 0), "missing FORWARD-2");
+    EXPECT_EQ(forwarded_at(0, 0, 2), "permitted");
+    EXPECT_EQ(forwarded_at(0, 1, 0), "permitted");
+    EXPECT_EQ(forwarded_at(300, 0, 4), "missing FORWARD-2");
+    EXPECT_EQ(forwarded_at(300, 0, 2), "permitted");
+    EXPECT_EQ(forwarded_at(300, 1, 4), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -245,5 +245,35 @@ TEST_F(ValidatorTest, RejectsAnImmediateRequestByAMessageThatWasDelayedBeforeThe
     EXPECT_EQ(requested_at(26), "permitted");
 }
 
+TEST_F(ValidatorTest, RecognizesAnEarlyRetryWithoutAPendingRequest) {
+    set_up({dynamic_route()}, {send(0, "m"), request_ended(5), request_ended(90)});
+    auto const retried_at = [&](Seconds when) {
+        return verdict(
+            {route_request(0), step(5, "shop", "m", Kind::delay), route_request(when), route_request(90)});
+    };
+    EXPECT_EQ(retried_at(15), "permitted");
+    EXPECT_EQ(retried_at(65), "3 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, RecognizesAForwardersEarlyRetry) {
+    set_up({route_to("hub")}, {send(0, "m"), request_ended(70, at_hub)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route()});
+    auto const retried_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub"),
+                        step(when, "hub", "m", Kind::delay), route_request(70, "hub")});
+    };
+    EXPECT_EQ(retried_at(7), "permitted");
+    EXPECT_EQ(retried_at(60), "3 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, DoesNotTakeTheDelayAtTheEndOfARequestForATimeout) {
+    auto const ended_at = [&](Seconds when) {
+        set_up({dynamic_route()}, {send(0, "m"), request_ended(when)});
+        return verdict({route_request(0), step(when, "shop", "m", Kind::delay), route_request(when)});
+    };
+    EXPECT_EQ(ended_at(30), "2 DYNAMIC-1");
+    EXPECT_EQ(ended_at(60), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -178,7 +178,8 @@ TEST_F(TwoRepliesTest, LetsARefusedTargetOrTheNextOneSendAReplyWithoutASender) {
 }
 
 TEST_F(ValidatorTest, DoesNotDecideIfARejectionDependsOnWhichTargetReplied) {
-    auto const through = [&](std::string const& next_hop, std::optional<Endpoint> from) {
+    auto const through = [&](std::string const& next_hop, std::optional<Endpoint> from,
+                             History const& rest = {}) {
         set_up({route_to("store")}, {send(0, "m"), event(10, Acknowledge{"m", Endpoint{at_store, "Parts"}}),
                                      event(20, Acknowledge{"m", Endpoint{at_store, "Annex"}}),
                                      event(30, SendMessage{"r", 0, SentBy::target, std::move(from)})});
@@ -197,13 +198,83 @@ TEST_F(ValidatorTest, DoesNotDecideIfARejectionDependsOnWhichTargetReplied) {
              pinning(10),
              {answer(20, "store", Kind::send, "hub"), answer(20, "hub", Kind::forward, "shop"),
               answer(20, "shop", Kind::refuse, guid_2), step(30, "store", "r", Kind::send, next_hop),
-              step(30, "shop", "r", Kind::deliver, "Shop")}}));
+              step(30, "shop", "r", Kind::deliver, "Shop")},
+             rest}));
     };
     EXPECT_EQ(through("shop", std::nullopt).verdict, Check::Verdict::permitted);
     EXPECT_TRUE(through("hub", std::nullopt).is_undecided);
+    EXPECT_THAT(through("hub", std::nullopt).reason,
+                HasSubstr("r has a wrong `send` on store at " + start.after_seconds(30).text() +
+                          ": no permitted decision"));
+    auto const unrelated = through("shop", std::nullopt, {delivery(35)});
+    EXPECT_EQ(unrelated.verdict, Check::Verdict::not_permitted);
+    EXPECT_FALSE(unrelated.is_undecided);
     auto const named = through("hub", Endpoint{at_store, "Parts"});
     EXPECT_EQ(named.verdict, Check::Verdict::not_permitted);
     EXPECT_FALSE(named.is_undecided);
+}
+
+// Message m reaches the store at second 0, and a resend reaches the depot.
+class FirstTargetTest : public ValidatorTest {
+public:
+    void set_up_targets(std::vector<Event> events) {
+        events.insert(events.begin(), send(0, "m"));
+        set_up({route_to("store"), route("Other").to("OrderParts").at(address_of("depot"))},
+               std::move(events));
+        parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+        parts.parameters.resend_after = {60};
+    }
+    [[nodiscard]] std::string with_depot_at(Seconds when, History const& rest) const {
+        return verdict(joined(
+            {direct(0),
+             {step(when, "shop", "m", Kind::send, "depot"), step(when, "depot", "m", Kind::deliver, "Parts")},
+             rest}));
+    }
+    static History reply_from(std::string name, std::string const& message = "r",
+                              Kind arrival = Kind::deliver) {
+        return {step(10, std::move(name), message, Kind::send, "shop"),
+                step(10, "shop", message, arrival, "Shop")};
+    }
+};
+
+TEST_F(FirstTargetTest, AcceptsAReplyFromAnyTargetReachedWithinTheToleranceOfTheFirst) {
+    set_up_targets({send_reply(10, "r")});
+    EXPECT_EQ(with_depot_at(1, reply_from("store")), "permitted");
+    EXPECT_EQ(with_depot_at(1, reply_from("depot")), "permitted");
+    EXPECT_EQ(with_depot_at(2, reply_from("depot")), "4 ACK-1");
+    EXPECT_EQ(with_depot_at(1, {}), "missing SEND-1");
+}
+
+TEST_F(FirstTargetTest, LetsAReplyWaitAtAnyTargetThatMayBeTheFirst) {
+    set_up_targets({down(5, at_store), send_reply(10, "r")});
+    EXPECT_EQ(with_depot_at(1, {}), "permitted");
+    set_up_targets({down(5, at_hub), send_reply(6, "r"), up(8, at_hub), send_reply(10, "s")});
+    EXPECT_EQ(with_depot_at(1, reply_from("depot", "s", Kind::hold)), "permitted");
+    EXPECT_EQ(with_depot_at(1, reply_from("depot", "s")), "5 ORDER-1");
+    EXPECT_EQ(with_depot_at(2, {}), "missing SEND-1");
+}
+
+TEST_F(FirstTargetTest, AcceptsAnAcknowledgementFromAnyTargetReachedWithinTheToleranceOfTheFirst) {
+    set_up_targets({event(10, Acknowledge{"m"})});
+    History const from_depot = {answer(10, "depot", Kind::send, "shop"),
+                                answer(10, "shop", Kind::pin, guid_2)};
+    EXPECT_EQ(with_depot_at(1, pinning(10)), "permitted");
+    EXPECT_EQ(with_depot_at(1, from_depot), "permitted");
+    EXPECT_EQ(with_depot_at(2, from_depot), "4 ACK-1");
+}
+
+TEST_F(FirstTargetTest, LetsOnlyOneTargetGiveUpAReply) {
+    auto const expired_at = [&](std::optional<Endpoint> from, std::vector<std::string> const& names) {
+        set_up_targets({event(40, SendMessage{"r", 0, SentBy::target, std::move(from)})});
+        parts.conversations[0].lifetime = 30;
+        History steps;
+        for (auto const& name : names) steps.push_back(step(40, name, "r", Kind::expire));
+        return with_depot_at(5, steps);
+    };
+    EXPECT_EQ(expired_at(Endpoint{at_hub, "Parts"}, {"depot"}), "permitted");
+    EXPECT_EQ(expired_at(Endpoint{at_hub, "Parts"}, {"store"}), "4 ACK-1");
+    EXPECT_EQ(expired_at(std::nullopt, {"depot"}), "permitted");
+    EXPECT_EQ(expired_at(std::nullopt, {"depot", "store"}), "5 LOOP-2");
 }
 
 }  // namespace
