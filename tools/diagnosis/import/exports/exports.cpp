@@ -484,8 +484,14 @@ std::optional<Error> unreadable_row(std::vector<Reported> const& reported, Stric
     auto const error = std::find_if(reported.begin(), reported.end(),
                                     [](Reported const& one) { return one.severity == Severity::error; });
     if (error == reported.end() || strictness == Strictness::lenient) return std::nullopt;
-    return Error{"", fmt::format("line {}, column {}: {} ({} skips such rows)", error->place.line,
-                                 error->place.column, error->message, option_names.lenient)};
+    auto message =
+        fmt::format("line {}, column {}: {}", error->place.line, error->place.column, error->message);
+    // Skipping a row of any other view changes the answers, for example to a false "no route".
+    if (std::all_of(error, reported.end(), [](Reported const& one) {
+            return one.severity != Severity::error || one.message.starts_with("sys.transmission_queue, ");
+        }))
+        message += fmt::format(" ({} skips such rows)", option_names.lenient);
+    return Error{"", std::move(message)};
 }
 
 }  // namespace ssbroute::formats

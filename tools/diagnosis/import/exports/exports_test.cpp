@@ -244,6 +244,60 @@ TEST(ExportedRoutes, HaveOneValueForEachColumn) {
     EXPECT_THAT(routes(found, "A"), ElementsAre("R: S NULL NULL LOCAL NULL"));
 }
 
+TEST(RepeatedColumns, AreComparedAsTheyAreRead) {
+    struct Case {
+        std::string table, value, same, other;
+    };
+    std::string const route = "name,remote_service_name,broker_instance,address,";
+    for (auto const& [table, value, same, other] : std::vector<Case>{
+             {route + "Server Name,server_name\nR,S,,LOCAL,", "mill01", "MILL01", "mill02"},
+             {route + "SqlInstance,Server\nR,S,,LOCAL,", "MILL01", "[MILL01]", "[MILL02]"},
+             {route + "db,database\nR,S,,LOCAL,", "[Mill]", "mill", "Silo"},
+             {route + "lifetime,lifetime\nR,S,,LOCAL,", "2030-01-01 00:00:00", "2030-01-01T00:00:00Z",
+              "NULL"},
+             {"remote_service_name,broker_instance,address,name,route_name\nS,,LOCAL,", "R", "r", "Q"},
+             {"name,broker_instance,address,remote_service_name,RemoteService\nR,,LOCAL,", "S", "S", "s"},
+             {"name,remote_service_name,address,broker_instance,broker_instance\nR,S,LOCAL,", guid,
+              "0f0e0d0c-0b0a-0908-0706-050403020100", "1f0e0d0c-0b0a-0908-0706-050403020100"},
+             {"service_id,name,name\n1,", "Flour", "Flour", "flour"},
+             {"name,is_broker_enabled,BrokerEnabled\nMill,", "False", "0", "1"},
+             {"to_service_name,count,cnt\nS,", "3000", "3000.0", "300"}}) {
+        auto const row = table + value + ",";
+        EXPECT_THAT(faults_of_export(row + same), IsEmpty()) << row;
+        EXPECT_THAT(faults_of_export(row + other), ElementsAre(HasSubstr("twice"))) << row;
+    }
+    for (auto const* names : {"Mill,[Mill]", "[Mill],Mill"})
+        EXPECT_THAT(routes(read(route + "db,database\nR,S,,LOCAL," + names), "Mill"), SizeIs(1));
+}
+
+TEST(UnreadableRows, AdviseLenientOnlyForWaitingMessages) {
+    auto const refusal = [](std::string const& text) {
+        return unreadable_row(read(text, "A").exported.reported, Strictness::as_the_server, {})
+            .value()
+            .message;
+    };
+    std::string const message = "to_service_name,message_count\nS,many\n\n";
+    std::string const header = "name,remote_service_name,broker_instance,address";
+    EXPECT_THAT(refusal(message), HasSubstr("--lenient"));
+    for (auto const& text : {header + "\nR\uFFFD,S,,LOCAL\n", header + ",name\nR,S,,LOCAL,dbo\n",
+                             message + header + "\nR,S,,\n"})
+        EXPECT_THAT(refusal(text), testing::Not(HasSubstr("--lenient"))) << text;
+}
+
+TEST(Headers, ThatNameAColumnMustNotLoseCharacters) {
+    for (auto const* text :
+         {"name,remote_service_name,broker_instance,address,lifetime\uFFFD\nR,S,,LOCAL,2020-01-01\n",
+          "\uFFFDname,is_broker_enabled\nMill,0\n", "name,is_broker\uFFFDenabled\nMill,0\n",
+          "name\uFFFD,is_broker_enabled\nMill,0\n\nname,service_id\nFlour,1\n",
+          "name is_broker_enabled\uFFFD\n---- ------------------\nMill 0\n",
+          "name : Mill\nis_broker_enabled : 1\nstate_desc\uFFFD : OFFLINE\n",
+          "[{\"name\": \"Mill\", \"is_broker_enabled\uFFFD\": 0}]",
+          "<row name=\"Mill\" is_broker_enabled\uFFFD=\"0\"/>"})
+        EXPECT_THAT(find_tables(text).end.value_or(Fault()).message, HasSubstr("save the file as UTF-8"))
+            << text;
+    EXPECT_FALSE(find_tables("name,is_broker_enabled,Gr\uFFFD\uFFFDe,\uFFFD\nMill,0,1,\uFFFD\n").end);
+}
+
 TEST(ExportedDatabases, MayHaveAColumnForEachKindOfRole) {
     std::string const header = "name,is_broker_enabled,role_desc,mirroring_role_desc\n";
     EXPECT_THAT(faults_of_export(header + "A,1,PRIMARY,NULL\nB,1,,MIRROR\n"), IsEmpty());

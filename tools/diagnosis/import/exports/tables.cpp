@@ -13,6 +13,7 @@
 #include "diagnosis/import/exports/surroundings.hpp"
 #include "diagnosis/import/exports/views.hpp"
 #include "diagnosis/import/exports/xml_table.hpp"
+#include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
@@ -305,6 +306,34 @@ private:
 
 }  // namespace
 
-Tables find_tables(std::string_view text) { return TableFinder(text).find(); }
+Tables find_tables(std::string_view text) {
+    auto found = TableFinder(text).find();
+    if (!has_lost_characters(text)) return found;
+    // A damaged header can hide its column or its whole table. Headers ignore underscores in every layout.
+    auto const filled = TableFinder(with_lost_characters_as('_', text)).find();
+    auto const known = [](Table const& table) {
+        return std::count_if(table.columns.begin(), table.columns.end(),
+                             [](std::string const& header) { return column_named(header).has_value(); });
+    };
+    auto const hidden = std::mismatch(filled.of_views.begin(), filled.of_views.end(), found.of_views.begin(),
+                                      found.of_views.end(),
+                                      [&](Table const& a, Table const& b) {
+                                          return a.position.line >= b.position.line && known(a) <= known(b);
+                                      })
+                            .first;
+    if (hidden != filled.of_views.end())
+        found.end = {hidden->position, fmt::format("in a column name, {}", not_utf_8)};
+    return found;
+}
+
+std::string with_lost_characters_as(char filler, std::string_view text) {
+    constexpr std::string_view lost = "\uFFFD";
+    std::string result;
+    for (auto at = text.find(lost); at != std::string_view::npos; at = text.find(lost)) {
+        result.append(text.substr(0, at)) += filler;
+        text.remove_prefix(at + lost.size());
+    }
+    return result.append(text);
+}
 
 }  // namespace ssbroute::formats

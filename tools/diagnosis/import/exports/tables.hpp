@@ -35,7 +35,10 @@ struct Tables {
 /// - lists with a line for each value;
 /// - JSON and XML, even if broken into lines or saved in a cell of a grid.
 ///
-/// T-SQL comments and statements are skipped.
+/// T-SQL comments and statements are skipped. Reading ends at a known header that has lost characters.
 Tables find_tables(std::string_view text);
+
+/// Replaces each U+FFFD. The result only shows whether the damage matters, and must not be applied.
+std::string with_lost_characters_as(char filler, std::string_view text);
 
 }  // namespace ssbroute::formats

@@ -8,6 +8,7 @@
 #include "diagnosis/import/exports/times.hpp"
 #include "formats/json/json_text.hpp"
 #include "io/text_encoding.hpp"
+#include "model/address.hpp"
 #include "model/ascii.hpp"
 #include "text/phrases.hpp"
 #include "text/utf_8.hpp"
@@ -41,6 +42,12 @@ bool ends_with(std::string_view text, std::string_view end) {
     return text.size() > end.size() && text.substr(text.size() - end.size()) == end;
 }
 
+// SMO prints a server or a database as its name in brackets.
+bool is_smo_object(Cell const& cell, Column column, Cell const* named) {
+    return (column == Column::server_name || column == Column::database_name) && named != nullptr &&
+           ascii::equal_without_case(cell.text, "[" + named->text + "]");
+}
+
 // Spreadsheets write 30000 as `30,000`, `30 000` or `30000.0`.
 std::string without_number_format(std::string_view number) {
     constexpr std::u32string_view group_separators = U",. '\u00A0\u202F";
@@ -69,7 +76,8 @@ RowValues::RowValues(CatalogueView view, Row const& row, KnownColumns const& col
         cells_[place(Column::transmission_status)] = &blank;
     for (auto const& cell : row.cells) {
         auto const column = columns.at(cell.column);
-        if (column && !is_null(cell, *column)) cells_[place(*column)] = &cell;
+        if (column && !is_null(cell, *column) && !is_smo_object(cell, *column, cells_[place(*column)]))
+            cells_[place(*column)] = &cell;
     }
     for (std::size_t i = row.length; i < columns.size() && !missing_; ++i)
         if (auto const column = columns.at(i); column && !can_be_null(*column)) missing_ = column;
@@ -139,6 +147,37 @@ bool RowValues::has_only_its_database() const {
                        [](Cell const* cell) { return cell == nullptr; });
 }
 
+bool RowValues::agrees_with(Cell const& cell, Column column) const {
+    auto const* used = cells_[place(column)];
+    if (cell.text == used->text || is_smo_object(cell, column, used)) return true;
+    if (is_null(cell, column)) return false;
+    auto other = *this;
+    other.cells_[place(column)] = &cell;
+    if (name(column).starts_with("is_") || name(column).starts_with("has_"))
+        return bit(column) == other.bit(column);
+    switch (column) {
+        case Column::view_name: return view_named(cell.text) == view_named(used->text);
+        case Column::contracts:
+        case Column::engine_edition:
+        case Column::message_count: return count(column) == other.count(column);
+        case Column::port: return port(column) == other.port(column);
+        case Column::service_broker_guid: return guid(column) == other.guid(column);
+        case Column::lifetime:
+        case Column::utc_time:
+        case Column::enqueue_time:
+        case Column::newest_enqueue_time: return time(column) == other.time(column);
+        case Column::broker_instance:
+        case Column::to_broker_instance: return BrokerIdentifier(cell.text) == BrokerIdentifier(used->text);
+        case Column::address:
+        case Column::mirror_address: return Address(cell.text) == Address(used->text);
+        default: break;
+    }
+    bool const is_case_sensitive = name(column).ends_with("service_name") ||
+                                   column == Column::service_contract_name ||
+                                   (column == Column::name && view_ == CatalogueView::services);
+    return !is_case_sensitive && ascii::equal_without_case(cell.text, used->text);
+}
+
 std::optional<Column> RowValues::column_with_two_values(Nulls nulls) const {
     std::array<std::size_t, column_count> counts{};
     for (auto const& cell : row_.cells) {
@@ -148,7 +187,7 @@ std::optional<Column> RowValues::column_with_two_values(Nulls nulls) const {
         if (used == nullptr || used->text.empty()) continue;
         // role_desc and mirroring_role_desc share a column, and a database has at most one of those roles.
         if (column == Column::role_desc && is_null(cell, column)) continue;
-        if (cell.text != used->text) return column;
+        if (!agrees_with(cell, *column)) return column;
         if (column != Column::role_desc) ++counts[place(*column)];
     }
     // Outside JSON and XML, an empty value has no cell.

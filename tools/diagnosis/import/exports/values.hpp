@@ -59,6 +59,8 @@ public:
 
 private:
     [[nodiscard]] std::optional<Column> column_with_two_values(Nulls nulls) const;
+    /// Whether another cell of a column is read as the same value as the one that is used.
+    [[nodiscard]] bool agrees_with(Cell const& cell, Column column) const;
     template <typename Value, typename Parse>
     [[nodiscard]] Read<std::optional<Value>> parsed(Column column, std::string_view expected,
                                                     Parse const& parse) const;
