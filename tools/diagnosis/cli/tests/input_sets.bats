@@ -186,6 +186,23 @@ site() {
     refused "repo/P.sqlproj: cannot read Old.sqlproj" ssbroute where repo/P.sqlproj
 }
 
+@test "a project's script is an error if it cannot be read, and a doubt if it is missing" {
+    mkdir -p repo/Yard
+    echo '<Project Sdk="x"><PropertyGroup><ServiceBrokerOption>EnableBroker</ServiceBrokerOption></PropertyGroup>
+        <ItemGroup><PostDeploy Include="post.sql"/></ItemGroup></Project>' >repo/Yard/Yard.sqlproj
+    echo "CREATE QUEUE Q CREATE SERVICE Crane ON QUEUE Q ([DEFAULT])" >repo/Yard/objects.sql
+    run -0 ssbroute where --from Yard --to Crane repo
+    contains "cannot tell" "a missing script"
+    truncate -s 1G repo/Yard/post.sql
+    refused "repo/Yard/Yard.sqlproj: cannot read repo/Yard/post.sql" ssbroute where --from Yard --to Crane repo
+    [[ $stderr == *"32 MB"*"leave it out with --exclude"* ]]
+    run -0 ssbroute where --json --from Yard --to Crane repo --exclude post.sql
+    contains '"verdict":"arrives"'
+    # The unreadable script may be the project's only Service Broker script.
+    mv repo/Yard/objects.sql repo
+    refused "repo/Yard/Yard.sqlproj: cannot read repo/Yard/post.sql" ssbroute lint repo
+}
+
 @test "--exclude leaves out files and folders by name, wildcard or path" {
     migrations
     for pattern in later '1.*' deploy/later/ ./deploy/later/1.sql 'LATER/*.sql'; do

@@ -55,8 +55,10 @@ bool is_unlistable_folder(fs::path const& path) {
            static_cast<bool>(fault);
 }
 
-// Lists files and folders down to `depth` levels. Follows links, but visits each folder only once.
+// Lists files and folders down to `depth` levels. Follows links, but visits each folder only once. A folder
+// that cannot be listed stands for its contents.
 Expected<std::vector<std::string>> entries_below(std::string const& folder, std::size_t depth) {
+    if (is_unlistable_folder(folder)) return std::vector{folder};
     std::vector<std::string> entries;
     std::error_code fault;
     std::error_code ignored;
@@ -80,15 +82,19 @@ Expected<std::vector<std::string>> entries_below(std::string const& folder, std:
     return entries;
 }
 
+// Includes the folders that cannot be listed and may contain a match.
 Expected<std::vector<std::string>> matching_entries(std::string const& pattern) {
-    auto const root = with_actual_case(paths::wildcard_root(pattern)).generic_string();
-    std::error_code ignored;
-    if (!fs::is_directory(or_current(root), ignored)) return std::vector<std::string>();
+    auto root = with_actual_case(paths::wildcard_root(pattern)).generic_string();
+    for (std::error_code fault; !fs::is_directory(or_current(root), fault); root = paths::beside(root, ""))
+        if (fault != std::errc::permission_denied || root.empty()) return std::vector<std::string>();
     bool const is_recursive = pattern.find("**") != std::string::npos;
     auto entries = entries_below(
         root, is_recursive ? std::string::npos : paths::parts(pattern).size() - paths::parts(root).size());
     if (entries)
-        std::erase_if(*entries, [&](std::string const& path) { return !paths::matches(pattern, path); });
+        std::erase_if(*entries, [&](std::string const& path) {
+            return !paths::matches(pattern, path) &&
+                   (paths::pattern_below(pattern, path).empty() || !is_unlistable_folder(path));
+        });
     return entries;
 }
 
@@ -117,7 +123,9 @@ Expected<Source> read_included_file(std::string const& path, std::string const& 
     auto source = locate_included(path, including);
     std::error_code ignored;
     if (!fs::is_regular_file(source.name, ignored))
-        return tl::unexpected(Error{source.name, "cannot open the file"});
+        return tl::unexpected(Error{source.name, is_unlistable_folder(paths::wildcard_root(source.name))
+                                                     ? "cannot read the folder"
+                                                     : "cannot open the file"});
     // read_sources would treat `-` as standard input.
     auto sources =
         read_sources({source.name == "-" ? "./-" : source.name}, largest_source, InvalidBytes::replaced);
@@ -127,7 +135,16 @@ Expected<Source> read_included_file(std::string const& path, std::string const& 
 }
 
 Expected<std::vector<std::string>> find_matching_files(std::string const& pattern) {
-    return matching_entries(pattern).map(only_files);
+    if (std::error_code ignored;
+        !paths::has_wildcard(pattern) &&
+        fs::symlink_status(with_actual_case(pattern), ignored).type() == fs::file_type::not_found)
+        return std::vector<std::string>();  // without sorting a large folder for each missing file
+    return matching_entries(pattern).map(only_files).map([&](std::vector<std::string> files) {
+        for (auto& path : files)
+            if (is_unlistable_folder(path)) path += "/" + paths::pattern_below(pattern, path);
+        std::erase_if(files, [](std::string const& path) { return path.ends_with('/'); });
+        return files;
+    });
 }
 
 std::string InputReader::first_name(std::string const& path) {

@@ -14,7 +14,8 @@ namespace ssbroute::formats {
 /// ignored if there is no exact match.
 Expected<Source> read_included_file(std::string const& path, std::string const& including);
 
-/// The files that match a wildcard pattern, in path order.
+/// The files that match a wildcard pattern, in path order. A folder that cannot be listed yields the pattern
+/// of its possible matches, such as `old/**/*.sql`, which read_included_file refuses.
 Expected<std::vector<std::string>> find_matching_files(std::string const& pattern);
 
 /// Reads the paths of a command line. A file that is given by several paths keeps the first as its name.

@@ -77,26 +77,51 @@ TEST_F(IncludedFiles, AFileThatIncludesItselfEnds) {
     EXPECT_THAT(said(import_file("main.sql")), Contains(HasSubstr("error:")));
 }
 
-TEST(InputFolder, RefusesAnUnreadableSubfolder) {
-    namespace fs = std::filesystem;
-    test::TemporaryDirectory directory;
-    directory.write("open/a.sql", "USE Sales CREATE ROUTE A WITH ADDRESS = 'LOCAL'");
-    directory.write("closed/b.sql", "USE Sales CREATE ROUTE B WITH ADDRESS = 'LOCAL'");
-    fs::path const root = directory.path();
-    for (auto const& path : {root, root / "open", root / "open/a.sql"}) fs::permissions(path, fs::perms::all);
-    fs::permissions(root / "closed", fs::perms::none);
-    // Permissions do not apply to root.
-    constexpr uid_t nobody = 65534;
-    auto const user = geteuid();
-    ASSERT_EQ(seteuid(user == 0 ? nobody : user), 0);
-    auto const sources = InputReader().read(directory.path());
-    ASSERT_EQ(seteuid(user), 0);
-    fs::permissions(root / "closed", fs::perms::owner_all);
+class UnreadableFolder : public testing::Test {
+protected:
+    // Imports a folder, a wildcard or a project with these items. Returns the error.
+    std::string refusal(std::string const& input, std::string const& items = "") {
+        namespace fs = std::filesystem;
+        test::TemporaryDirectory directory;
+        directory.write("open/a.sql", "CREATE ROUTE A WITH ADDRESS = 'LOCAL'");
+        directory.write("closed/sub/b.sql", "CREATE ROUTE B WITH ADDRESS = 'LOCAL'");
+        if (input == "P.sqlproj")
+            directory.write(input, "<Project Sdk='x'><ItemGroup>" + items + "</ItemGroup></Project>");
+        fs::path const root = directory.path();
+        fs::permissions(root, fs::perms::all);
+        for (auto const& entry : fs::recursive_directory_iterator(root))
+            fs::permissions(entry, fs::perms::all);
+        fs::permissions(root / "closed", fs::perms::none);
+        auto options = test::import_options();
+        options.read_included = read_included_file;
+        options.find_files = find_matching_files;
+        // Permissions do not apply to root.
+        constexpr uid_t nobody = 65534;
+        auto const user = geteuid();
+        EXPECT_EQ(seteuid(user == 0 ? nobody : user), 0);
+        auto const result = InputReader().read((root / input).string()).and_then([&](auto const& sources) {
+            return import({{"", sources}}, options);
+        });
+        EXPECT_EQ(seteuid(user), 0);
+        fs::permissions(root / "closed", fs::perms::owner_all);
+        return result ? "" : result.error().where + ": " + result.error().message;
+    }
 
-    auto const result = import({{"", sources.value()}}, test::import_options());
-    ASSERT_FALSE(result);
-    EXPECT_THAT(result.error().where, HasSubstr("closed"));
-    EXPECT_THAT(result.error().message, HasSubstr("--exclude"));
+    testing::Matcher<std::string> is_refused_ = AllOf(HasSubstr("/closed"), HasSubstr("--exclude"));
+};
+
+TEST_F(UnreadableFolder, IsRefusedIfTheInputCanMatchBelowIt) {
+    for (auto const* input : {"", "*", "**/*.sql", "*/*.sql", "*/sub/b.sql", "closed/sub/*.sql"})
+        EXPECT_THAT(refusal(input), is_refused_) << input;
+    for (auto const* input : {"o*/*.sql", "o*/**/*.sql", "open"}) EXPECT_EQ(refusal(input), "") << input;
+}
+
+TEST_F(UnreadableFolder, IsRefusedIfAProjectCanBuildFilesBelowIt) {
+    for (auto const* items : {"", "<None Include='**/*.txt'/>", "<Build Remove='closed/*.sql'/>",
+                              "<Build Remove='closed/**'/><PostDeploy Include='closed/sub/*.sql'/>"})
+        EXPECT_THAT(refusal("P.sqlproj", items), is_refused_) << items;
+    for (auto const* items : {"<Build Remove='closed/**'/>", "<None Include='closed/**/*.sql'/>"})
+        EXPECT_EQ(refusal("P.sqlproj", items), "") << items;
 }
 
 }  // namespace

@@ -93,6 +93,16 @@ bool matches(std::string_view pattern, std::string_view path) {
     return matches_sequence(parts(pattern), parts(path), std::string_view("**"), matches_name);
 }
 
+std::string pattern_below(std::string_view pattern, std::string_view folder) {
+    auto const names = parts(pattern);
+    auto rest = names.begin();
+    for (auto const name : parts(folder)) {
+        if (rest == names.end() || *rest == "**") break;
+        if (!matches_name(*rest++, name)) return "";
+    }
+    return fmt::format("{}", fmt::join(rest, names.end(), "/"));
+}
+
 bool precedes(std::string_view a, std::string_view b) {
     return std::pair(sort_key(a), a) < std::pair(sort_key(b), b);
 }

@@ -28,6 +28,8 @@ bool has_wildcard(std::string_view path);
 std::string wildcard_root(std::string_view pattern);
 /// Ignores case. `*` and `?` match within a name, and `**` matches any number of folders.
 bool matches(std::string_view pattern, std::string_view path);
+/// The part of a pattern that is left to match inside a folder. Empty if nothing there can match.
+std::string pattern_below(std::string_view pattern, std::string_view folder);
 
 /// Orders paths name by name, ignoring case and comparing numbers by value: `V2.sql` precedes `v10.sql`.
 bool precedes(std::string_view a, std::string_view b);

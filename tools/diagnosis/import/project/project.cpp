@@ -12,6 +12,7 @@
 #include "diagnosis/import/project/project_file.hpp"
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/tsql/broker_text.hpp"
+#include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
@@ -37,7 +38,8 @@ public:
         project_.pre_deployment = read_deployment_scripts(file.pre_deployment);
         project_.post_deployment = read_deployment_scripts(file.post_deployment);
         read_objects(file);
-        if (fault_) return tl::unexpected(*fault_);
+        require_intact_variables();
+        if (fault_ && !project_.unreadable_file) return tl::unexpected(*fault_);
         project_.unbuilt = file.unbuilt;
         std::sort(project_.objects.begin(), project_.objects.end(),
                   [](Source const& a, Source const& b) { return paths::precedes(a.name, b.name); });
@@ -46,13 +48,19 @@ public:
 
 private:
     void read_options(ProjectFile const& file) {
+        Fact<std::string> database;
         for (auto const* name : {"MSBuildProjectName", "Name", "TargetDatabase"})
-            if (auto const property = file.property(name)) project_.database = property->value;
+            if (auto const property = file.property(name)) database = property;
+        if (database) project_.database = database->value;
         if (project_.database.empty()) fault_ = {project_.file, "the project has no <Name>"};
+        for (auto const& used : {database, file.property("Trustworthy"), file.property("ServiceBrokerOption"),
+                                 file.property("EnableDefaultSqlItems")})
+            if (used && has_lost_characters(used->value))
+                fault_ = {project_.file, fmt::format("line {}: {}", used->place.line, not_utf_8)};
         if (auto const option = file.property("Trustworthy"))
             project_.is_trustworthy = {ascii::equal_without_case(option->value, "true"), option->place};
         auto const option = file.property("ServiceBrokerOption");
-        if (!option) return;
+        if (!option || fault_) return;
         auto const value = ascii::lower(option->value);
         if (value == "enablebroker" || value == "errorbrokerconversations")
             project_.broker_option = {BrokerChange::enable, option->place};
@@ -63,6 +71,20 @@ private:
         else
             fault_ = {project_.file, fmt::format("line {}: unknown ServiceBrokerOption '{}'",
                                                  option->place.line, option->value)};
+    }
+
+    void require_intact_variables() {
+        for (auto const& [name, value] : project_.variables) {
+            if (!has_lost_characters(name + value)) continue;
+            auto const uses_it = [&, use = ascii::lower("$(" + name + ")")](std::string const& path) {
+                auto const member = files_.read(path);
+                return member && !is_project_file(path) &&
+                       ascii::lower(member->text).find(use) != std::string::npos;
+            };
+            if (has_lost_characters(name) ||
+                std::any_of(project_.members.begin(), project_.members.end(), uses_it))
+                fault_ = {project_.file, fmt::format("variable {}: {}", name, not_utf_8)};
+        }
     }
 
     // False if the file is a member already.
@@ -83,9 +105,15 @@ private:
             }
             auto message =
                 fmt::format("cannot read {}, which the project lists: {}", path, source.error().message);
-            if (is_named_ || files_.find(path) != nullptr) fault_ = {project_.file, message};
+            bool const is_missing =
+                files_.find(path) == nullptr && files_.matching(path) == std::vector<std::string>();
+            if (is_named_ || !is_missing) fault_ = {project_.file, message};
+            if (!is_missing) project_.unreadable_file = fault_;
             project_.reported.push_back({{project_.file}, Severity::warning, std::move(message)});
-            project_.is_incomplete |= is_project_file(path);
+            if (is_project_file(path))
+                project_.is_incomplete = true;
+            else
+                project_.doubted_file = {{project_.file, 1}, "a missing script"};
         }
         return sources;
     }
@@ -123,8 +151,10 @@ private:
                 return;
             }
             // Publishing does not run the deployment scripts of a referenced project.
+            auto const doubt = project_.doubted_file;
             read_deployment_scripts(part->pre_deployment);
             read_deployment_scripts(part->post_deployment);
+            project_.doubted_file = doubt;
             read_objects(*part);
         }
     }

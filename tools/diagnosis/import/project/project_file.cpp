@@ -13,6 +13,7 @@
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
 #include "diagnosis/import/tsql/statement.hpp"
+#include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
@@ -43,7 +44,8 @@ std::optional<bool> compare_operands(std::string_view condition) {
         return std::nullopt;
     auto const left = trimmed(condition.substr(0, at));
     auto const right = trimmed(condition.substr(at + 2));
-    if (!left.starts_with('\'') || !right.ends_with('\'')) return std::nullopt;
+    if (!left.starts_with('\'') || !right.ends_with('\'') || has_lost_characters(condition))
+        return std::nullopt;
     return ascii::equal_without_case(left, right) == (condition[at] == '=');
 }
 
@@ -177,7 +179,7 @@ private:
         for (auto const group : root.children("ItemGroup"))
             if (is_included(group))
                 for (auto const item : group.children()) {
-                    read_item(item);
+                    read_item(item, is_sdk_style);
                     if (auto const doubt = doubt_on(item); doubt && condition_of(item).value_or(true))
                         doubt_item(item, *doubt);
                 }
@@ -195,7 +197,7 @@ private:
                       [](std::string const& path) { return paths::extension(path) != ".sqlproj"; });
     }
 
-    void read_item(pugi::xml_node item) {
+    void read_item(pugi::xml_node item, bool is_sdk_style) {
         std::string const type = item.name();
         if (type == "SqlCmdVariable" && is_included(item)) return read_variable(item);
         bool const is_part = type == "ProjectReference" && metadata(item, "DatabaseSqlCmdVariable").empty() &&
@@ -203,6 +205,14 @@ private:
         bool const is_script =
             type == "Build" || type == "PreDeploy" || type == "PostDeploy" || type == "None";
         if ((!is_part && !is_script) || !is_included(item)) return;
+        for (auto const* name : {"Include", "Exclude", "Remove"}) {
+            auto const list = ascii::lower(expand(item.attribute(name).value()));
+            bool const may_name_sql = list.find(".sql") != std::string::npos || paths::has_wildcard(list);
+            bool const is_used = type == "None" ? is_sdk_style && may_name_sql : is_script || may_name_sql;
+            if (is_used && has_lost_characters(list))
+                fault_ = {source_.name,
+                          fmt::format("line {}: {}", place_at(item.offset_debug()).line, not_utf_8)};
+        }
         include(items_[type], item.attribute("Include").value(), item.attribute("Exclude").value());
         for (auto const& path : files_in(item.attribute("Remove").value())) items_[type].remove(path);
     }
@@ -234,10 +244,12 @@ private:
             if (item.empty()) continue;
             auto const path = paths::beside(source_.name, without_percent_escapes(item));
             auto const matches = paths::has_wildcard(item) ? files_.matching(path) : std::vector{path};
-            if (matches)
-                found.insert(found.end(), matches->begin(), matches->end());
-            else
-                fault_ = matches.error();
+            if (!matches) fault_ = matches.error();
+            for (auto const& match : matches.value_or(std::vector<std::string>())) {
+                found.push_back(match);
+                // All files of a folder that cannot be listed include its scripts.
+                if (match.ends_with("/**")) found.push_back(match + "/*.sql");
+            }
         }
         return found;
     }

@@ -124,6 +124,7 @@ private:
         }
         auto const folder = paths::beside(source.name, "");
         auto project = load_project(source, files_, initial_variables(options_));
+        if (project && project->unreadable_file) return with_exclusion_advice(*project->unreadable_file);
         if (project && project->members.empty()) {
             if (source.folder.empty())
                 return Error{source.name, "found no scripts in this project; give its whole folder"};
@@ -244,13 +245,16 @@ private:
         return unreadable_row(read.reported, options_.strictness, options_.option_names);
     }
 
+    [[nodiscard]] Error with_exclusion_advice(Error error) const {
+        error.message += fmt::format(" (if it does not matter, {})", options_.option_names.exclusion);
+        return error;
+    }
+
     [[nodiscard]] std::optional<Error> unreadable_file() const {
         for (auto const& input : inputs_)
             if (auto const* skipped = std::get_if<Skipped>(&input.content);
                 skipped != nullptr && skipped->kind == Skipped::Kind::unreadable)
-                return Error{input.source->name,
-                             fmt::format("{} (if it does not matter, {})", skipped->reason,
-                                         options_.option_names.exclusion)};
+                return with_exclusion_advice({input.source->name, skipped->reason});
         return std::nullopt;
     }
 
