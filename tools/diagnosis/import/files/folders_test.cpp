@@ -106,6 +106,10 @@ std::vector<Source> unrelated_files() {
         {"literal.sql", "DECLARE @j nvarchar(99) = '\n\n{\"a\": [1,]}\n'\n"},
         {"create.sql", "CREATE DATABASE Fleet"},
         {"binary.sql", "\1\0\0\2\x81"s},
+        {"notes.txt", in_utf_16("Use the blue van\n").substr(2)},
+        {"howto.txt", "F\xFCr den Test:\n\nUSE Fleet\n" + route("R")},
+        {"query.txt", "\xA0SELECT 1\nGO\n"},
+        {"customers.csv", "id,name\xA0,address\n1,Kim,4 High Street\n"},
         {"Empty/Empty.sqlproj", "<Project/>"},
         {"Old/Old.sqlproj", R"(<Project><ItemGroup><Build Include="Gone.sql"/></ItemGroup></Project>)"},
         {.name = "trips.csv", .text = "id,name,address\n", .unread_bytes = largest_source},
@@ -252,6 +256,45 @@ TEST(RelatedFiles, AreErrorsIfTheyAreDamaged) {
     EXPECT_THAT(
         failures(scan({setup(), {"typo.sql", "USE Fleet\nCREATE ROUTE S WITH ADDRESS = '$(Host)'"}}).value()),
         Not(IsEmpty()));
+}
+
+TEST(RelatedFiles, AreErrorsWithAnyExtensionIfTheyCannotBeDecoded) {
+    std::string const script = "ALTER DATABASE Fleet SET DISABLE_BROKER\nGO\n";
+    for (auto const& text :
+         {in_utf_16(script).substr(2), "\xA0" + script, "DROP\xA0ROUTE R"s,
+          "Name,BrokerEnabled\xA0\nFleet,0\n"s, "db,name\xA0,service_id\nFleet,Depot,1\n"s})
+        EXPECT_THAT(routes(scan({setup(), {"z.txt", text}})),
+                    ElementsAre(AllOf(StartsWith("repo/z.txt: line 1"), HasSubstr("as UTF-8"),
+                                      HasSubstr("--exclude"))));
+    EXPECT_TRUE(scan({setup(), {"z.txt", "-- f\xFCr Kim\n" + script}}));
+}
+
+Expected<Import> scan_project(std::string const& properties, std::string const& items) {
+    return scan(
+        {{"Fleet.sqlproj",
+          fmt::format(
+              R"(<Project Sdk="x"><PropertyGroup>{}</PropertyGroup><ItemGroup>{}</ItemGroup></Project>)",
+              properties, items)},
+         {"r.sql", route("R") + "-- $(Used)"}});
+}
+
+TEST(ProjectFiles, MustNotLoseCharactersThatAreUsed) {
+    auto const is_refused = ElementsAre(AllOf(StartsWith("repo/Fleet.sqlproj"), HasSubstr("as UTF-8")));
+    for (auto const* property :
+         {"<Name>L\xF6we</Name>", "<A>\xF6</A><TargetDatabase>$(A)</TargetDatabase>",
+          "<Trustworthy>True\xA0</Trustworthy>", "<ServiceBrokerOption>\xA0</ServiceBrokerOption>"})
+        EXPECT_THAT(routes(scan_project(property, "")), is_refused) << property;
+    for (auto const* item :
+         {"<PostDeploy Include='p\xF6st.sql'/>", "<Build Remove='\xF6/**'/>", "<None Include='\xF6.sql'/>",
+          "<SqlCmdVariable Include='USED' DefaultValue='\xF6'/>"})
+        EXPECT_THAT(routes(scan_project("", item)), is_refused) << item;
+    EXPECT_THAT(routes(scan_project(
+                    "<Name>L\xF6we</Name><TargetDatabase>Fleet</TargetDatabase><Company>\xF6</Company>",
+                    "<None Include='\xF6.txt'/><Folder Include='\xF6'/>"
+                    "<SqlCmdVariable Include='Unused' DefaultValue='\xF6'/>")),
+                ElementsAre("(local)/Fleet/R"));
+    EXPECT_THAT(said(scan_project("", "<Build Include='r.sql' Condition=\"'\xF6' == '\xFC'\"/>").value()),
+                Contains(HasSubstr("is not evaluated")));
 }
 
 TEST(RelatedFiles, CountWithAnyExtensionAndOnlyTheRequiredColumns) {
