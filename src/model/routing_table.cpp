@@ -78,7 +78,7 @@ RoutingTable::Index::Index(std::vector<Route> given) : as_given(given.size()) {
 
     sets = runs_of(routes,
                    [](Route const& one) { return std::tie(one.remote_service_name, one.broker_instance); });
-    auto const name_of = [](std::span<Route const> set) -> auto const& {
+    auto const name_of = [](std::span<Route const> const& set) -> auto const& {
         return set.front().remote_service_name;
     };
     for (auto const run : runs_of(sets, name_of)) {
