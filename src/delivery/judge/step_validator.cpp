@@ -587,9 +587,9 @@ private:
             if (!senders.is_certain || !senders.refused.empty()) continue;
             // A step is missing only if every possible sender owes one.
             std::optional<Violation> violation;
-            for (auto one = senders.possible.rbegin(); one != senders.possible.rend(); ++one) {
+            for (auto const& [sender, at] : senders.possible) {
                 state_.messages.erase(key);
-                violation = finish_copies(state_.add_message(key, one->first, one->second));
+                violation = finish_copies(state_.add_message(key, sender, at));
                 if (!violation) break;
             }
             if (violation) return violation;
