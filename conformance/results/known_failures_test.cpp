@@ -224,6 +224,13 @@ TEST(KnownFailures, LetARunTestNothingOnlyIfTheyNameEveryRequiredCase) {
     EXPECT_FALSE(fails_with("unsupported a/b\ndiffers a/c\n"));
 }
 
+TEST(KnownFailures, DoNotLetARunOfOnlyNewerCasesTestNothing) {
+    auto report = report_of_verdicts({{"new/1", Verdict::unsupported}});
+    applied_text("complete decisions edition 1\n", report);
+    ASSERT_EQ(report.newer_than_known, 1U);
+    EXPECT_TRUE(fails_untested(report));
+}
+
 // After an edition is pinned, the first new case must also increase `current_edition`.
 TEST(KnownFailures, RecordAnEditionThatHasEveryCase) {
     for (auto const& case_id : built_in_decision_ids(true))

@@ -306,14 +306,15 @@ bool passes(Report const& report, Summary const& summary) {
 }
 
 bool fails_untested(Report const& report) {
-    bool has_known = false;
+    std::size_t known = 0;
     bool has_unknown = false;
     for (auto const& one : report.cases) {
         if (one.verdict != Verdict::unsupported && one.verdict != Verdict::differs) return false;
-        has_known = has_known || one.known == Known::yes;
+        if (one.known == Known::yes) ++known;
         has_unknown = has_unknown || (one.known == Known::no && is_required(report, one));
     }
-    return report.ending == Ending::complete && (!has_known || has_unknown);
+    // A case that is newer than the list is excused, but the list does not name it.
+    return report.ending == Ending::complete && (known == report.newer_than_known || has_unknown);
 }
 
 bool passes_untested(Report const& report, Summary const& summary) {
