@@ -125,7 +125,7 @@ SQL
     scripts
     printf '%s\n' GO "DECLARE @h uniqueidentifier;" "BEGIN DIALOG @h FROM SERVICE Orders TO SERVICE 'Stock';" >>shop.sql
     run --separate-stderr ssbroute simulate --instance shop=shop.sql --instance store=store.sql --alias listener=store
-    contains "Stock from shop/Shop  store  delivered to database Store" "acknowledged" "Stock from shop/Shop: delivered immediately"
+    contains "Stock from shop/Shop  store  delivered to database Store" "pinned to its target" "Stock from shop/Shop: delivered immediately"
     printf '%s\n' database_name,to_service_name,from_service_name,is_initiator,transmission_status Shop,Stock,Orders,1, Shop,Bills,Orders,0, >queue.csv
     run --separate-stderr ssbroute simulate --instance shop=shop.sql --instance shop=queue.csv
     [[ $status -eq 2 && $stderr == *'Stock from Shop: left out: cannot tell'* ]]

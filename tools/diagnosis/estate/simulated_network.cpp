@@ -18,7 +18,7 @@ public:
     explicit NetworkBuilder(Estate const& estate) : estate_(estate), network_{{estate.now()}} {}
 
     SimulatedNetwork run(ConversationFilter const& why_left_out) && {
-        for (ServerId id = 0; id < estate_.size(); ++id) add_server(estate_.server(id));
+        for (ServerId id = 0; id < estate_.size(); ++id) add_server(id);
         for (ServerId id = 0; id < estate_.size(); ++id)
             for (auto const& database : estate_.routing(id).databases())
                 for (auto const* route : database.routes.as_given()) add_links({id, database.name}, *route);
@@ -32,9 +32,14 @@ private:
         if (remarked_.insert(text).second) network_.remarks.push_back(std::move(text));
     }
 
-    void add_server(Server const& server) {
-        // A timeline allows an address for one instance only.
+    void add_server(ServerId id) {
+        auto const& server = estate_.server(id);
         auto parts = parts_of(server.instance);
+        // A reply carries the sender's identifier, whether or not the input gives it.
+        for (auto& database : parts.databases)
+            if (!database.service_broker_guid)
+                database.service_broker_guid = estate_.database({id, database.name}).service_broker_guid;
+        // A timeline allows an address for one instance only.
         std::erase_if(parts.addresses, [&](Address const& one) {
             return !delivery::is_loopback(one) && !owned_.insert(one).second;
         });
