@@ -40,10 +40,10 @@ TEST(OtherCodePage, IsHarmlessInCommentsStringsAndQuotedNames) {
 
 TEST(OtherCodePage, IsRefusedInCodeAndInNamesThatMatter) {
     for (auto const* line :
-         {"DROP\xA0ROUTE R", "SELECT 1 AS [\x83]] DROP ROUTE R", "USE [\xCA]", "DROP ROUTE [\xCA]",
-          "DROP SERVICE [\xCA]", "CREATE QUEUE [\xCA]", "ALTER ROUTE R WITH SERVICE_NAME = '\xCA'",
-          "ALTER ROUTE R WITH ADDRESS = 'TCP://\xCA:1'", "EXEC ('DROP ROUTE [\xCA]')", ":r \xCA.sql",
-          ":connect \xCA", ":setvar \xCA 1",
+         {"DROP\xA0ROUTE R", "EXEC('DROP\xA0ROUTE R')", "SELECT 1 AS [\x83]] DROP ROUTE R", "USE [\xCA]",
+          "DROP ROUTE [\xCA]", "DROP SERVICE [\xCA]", "CREATE QUEUE [\xCA]",
+          "ALTER ROUTE R WITH SERVICE_NAME = '\xCA'", "ALTER ROUTE R WITH ADDRESS = 'TCP://\xCA:1'",
+          "EXEC ('DROP ROUTE [\xCA]')", ":r \xCA.sql", ":connect \xCA", ":setvar \xCA 1",
           "DECLARE @to sysname = '\xCA' BEGIN DIALOG @h FROM SERVICE A TO SERVICE @to",
           "CREATE PROCEDURE [\xCA] AS BEGIN DIALOG @h FROM SERVICE A TO SERVICE 'B'"})
         EXPECT_THAT(routed_after(line), ElementsAre("line 3: " + std::string(not_utf_8)))

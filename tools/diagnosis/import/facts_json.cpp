@@ -70,6 +70,8 @@ auto json_members(DatabaseFacts const&) {
         json_member("doubted_routing", &DatabaseFacts::doubted_routing),
         json_member("dropped_services", &DatabaseFacts::dropped_services),
         json_member("dropped_routing", &DatabaseFacts::dropped_routing),
+        json_member("torn_down_services", &DatabaseFacts::torn_down_services),
+        json_member("torn_down_routing", &DatabaseFacts::torn_down_routing),
         json_member("procedure_services", &DatabaseFacts::procedure_services));
 }
 

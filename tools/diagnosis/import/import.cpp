@@ -84,6 +84,7 @@ private:
     bool is_beside_queue();
     void resolve_final_identifiers();
     void doubt_teardowns();
+    void find_exports_of_connected_servers();
     bool is_created_later(std::string const& name);
     void report(std::vector<Reported> reported);
 
@@ -124,6 +125,7 @@ private:
     Baselines baselines_;
     std::set<std::string> queue_folders_;  // the folder arguments that had waiting messages so far
     std::set<std::string> named_files_;
+    std::vector<std::string> unnamed_exports_;
     UndoneScripts undone_;
     std::span<InputFile const> unread_;  // the rest of the current group
     // For each queue and contract of the group, the last file that creates it. Built when it is first needed.
@@ -461,6 +463,7 @@ std::optional<Error> Importer::read_export(InputFile& input, InputGroup const& g
     current().read_as = rows.servers.front().is_whole ? "a result of the collection query"
                                                       : fmt::format("rows of {}", fmt::join(views, ", "));
     if (!rows.servers.front().name().empty()) current().is_by_default = false;
+    if (current().is_by_default) unnamed_exports_.push_back(input.source->name);
     for (std::size_t i = 0; i < input.servers.size(); ++i) {
         if (input.servers[i].empty()) continue;
         auto& server = servers_.named(input.servers[i]);
@@ -748,7 +751,31 @@ void settle_export_times(Import& import) {
         if (later.contains({one.instance, one.place.file})) one.dialog.is_after_export = true;
 }
 
+// An export that names no server describes one of its own. It is ambiguous if a script's `:connect` names a
+// server with one of its databases.
+void Importer::find_exports_of_connected_servers() {
+    if (!assignment_.candidates.empty() || !servers_.has(local_server)) return;
+    auto& local = servers_.named(local_server);
+    if (!local.facts().unnamed_scripts.empty()) return;
+    auto const databases = local.databases();
+    for (auto const& server : servers_.all()) {
+        auto const is_shared = [&](std::string const& one) {
+            return !is_system_database(one) && server.has_database(one);
+        };
+        auto const names_it = [&](InstanceSources const& one) {
+            return ascii::equal_without_case(one.name, server.name());
+        };
+        if (&server != &local && connected_.contains(ascii::lower(server.name())) &&
+            !diagnosis::any_of(sources_, names_it) && diagnosis::any_of(databases, is_shared))
+            assignment_.candidates.push_back(server.name());
+    }
+    if (assignment_.candidates.empty()) return;
+    assignment_.candidates.emplace_back("or another one");
+    assignment_.ambiguous = unnamed_exports_;
+}
+
 Expected<Import> Importer::take() {
+    find_exports_of_connected_servers();
     if (!assignment_.ambiguous.empty())
         return tl::unexpected(
             ambiguous_server(assignment_.ambiguous, assignment_.candidates, options_.option_names));
@@ -759,6 +786,7 @@ Expected<Import> Importer::take() {
     resolve_final_identifiers();
     placeholders_.apply_doubts(servers_);
     doubt_teardowns();
+    for (auto& server : servers_.all()) record_skipped_changes(server);
     servers_.assume_ports();
     // If no file describes a server, it is as it is when it is new.
     if (servers_.all().empty() && given_.empty())

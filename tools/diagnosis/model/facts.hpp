@@ -35,6 +35,8 @@ inline constexpr std::string_view missing_broker_option = "the project does not 
 inline constexpr std::string_view timer_without_send = "the dialog gets a timer, but no SEND in its batch";
 inline constexpr std::string_view notification_created_again =
     "the event notification is created again without a DROP";
+/// The reason given when a message may be sent after a teardown that was skipped.
+inline constexpr std::string_view skipped_teardown = "a teardown that removes what the message may need";
 /// The reason given when a query may have filtered the default route out of an export.
 inline constexpr std::string_view missing_default_route = "the query may have filtered out AutoCreatedLocal";
 
@@ -118,6 +120,10 @@ struct DatabaseFacts {
     /// The locations of DROP SERVICE and DROP ROUTE statements. Both are keyed by service name.
     ByName<Place> dropped_services = {};
     ByName<Place> dropped_routing = {};
+    /// The same for a teardown that was skipped. `catch_all` also stands for any other change to the
+    /// database.
+    ByName<Place> torn_down_services = {};
+    ByName<Place> torn_down_routing = {};
     /// For each service that a procedure would create, the location of that procedure.
     ByName<Place> procedure_services = {};
 

@@ -69,7 +69,7 @@ std::string describing_file(TripHop const& at, std::string const& database, std:
         auto const& file = at.server().facts(name).place.file;
         return !file.empty() && !is_one_of(file, unnamed);
     };
-    if (!facts.place.file.empty() || database == unnamed_database || is_system_database(database) ||
+    if (!facts.place.file.empty() || is_system_database(database) ||
         (!is_exported(peer) && !is_exported("msdb")))
         return facts.place.file;
     return facts.services.empty() ? at.conversation.place.file : facts.services.begin()->second.place.file;

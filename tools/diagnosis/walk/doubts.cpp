@@ -169,6 +169,29 @@ std::optional<Doubt> doubt_on_origin(Estate const& estate, Conversation const& c
     return std::nullopt;
 }
 
+// A question may be about the time after a skipped teardown, unless that leaves no service to send it.
+bool may_follow_teardown(Estate const& estate, Conversation const& conversation) {
+    auto const& origin = conversation.message.origin_database;
+    if (conversation.dialog.source != MessageSource::question) return false;
+    if (!origin) return true;
+    auto const& removed = estate.server(conversation.server).facts(*origin).torn_down_services;
+    auto const remains = [&](ServiceName const* service) { return !removed.contains(service->text()); };
+    if (conversation.from_service) return remains(&*conversation.from_service);
+    return removed.empty() || any_of(user_services(estate.database({conversation.server, *origin})), remains);
+}
+
+std::optional<Doubt> doubt_on_teardown(Server const& server, Hop const& hop, ServiceName const& service) {
+    auto const& table = server.facts(hop.decision.lookup.table);
+    auto const& target = server.facts(hop.database);
+    for (auto const& [removed, name] :
+         {std::pair(&target.torn_down_services, std::string_view(service.text())),
+          std::pair(&table.torn_down_routing, std::string_view(service.text())),
+          std::pair(&table.torn_down_routing, catch_all), std::pair(&target.torn_down_routing, catch_all)})
+        if (auto const found = removed->find(name); found != removed->end())
+            return Doubt{found->second, std::string(skipped_teardown)};
+    return std::nullopt;
+}
+
 std::optional<Doubt> doubt_on_reading(Server const& server, std::string const& database) {
     auto const& facts = server.facts(database);
     if (facts.is_unreadable)
@@ -196,8 +219,13 @@ void apply_doubts(Estate const& estate, Walk& walk) {
 
 void apply_doubts(Estate const& estate, Conversation const& conversation, RoundTrip& trip) {
     auto const origin = doubt_on_origin(estate, conversation);
+    bool const may_be_later = may_follow_teardown(estate, conversation);
     for (auto& walk : trip.walks)
         for (auto& hop : walk.hops) {
+            if (may_be_later)
+                set_doubt(estate, hop,
+                          doubt_on_teardown(estate.server(hop.server), hop, walk.message.to_service_name),
+                          false);
             set_doubt(estate, hop, walk.is_return() ? trip.outward().hops[*walk.answered_hop].doubt : origin,
                       walk.is_return() || hop.previous);
             if (hop.is_blocked()) set_doubt(estate, hop, conversation.dialog.doubt, false);
@@ -326,6 +354,9 @@ Gap gap_of(Estate const& estate, Doubt const& doubt) {
                             doubt.place.file),
                 "The route was dropped, or the query filtered it out. Export the server with the collection "
                 "query (ssbroute import --queries), or add the script that drops the route."};
+    if (doubt.statement == skipped_teardown)
+        return {fmt::format("The result depends on {}.", describe(doubt)),
+                "To apply the teardown, put it in a separate file. To ignore it, comment it out."};
     if (doubt.statement == missing_use)
         return {fmt::format("The result depends on {}.", describe(doubt)),
                 "Add USE to the script, or name the database with --database."};

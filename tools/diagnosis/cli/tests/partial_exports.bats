@@ -44,6 +44,45 @@ gets() {
     gets blocked Ledger shop.sql collected.json
 }
 
+@test "a guarded script settles whether AutoCreatedLocal exists" {
+    shop
+    local exists="EXISTS (SELECT * FROM sys.routes WHERE name = 'AutoCreatedLocal')"
+    echo "USE Shop IF $exists DROP ROUTE AutoCreatedLocal" >drop.sql
+    echo "USE Shop IF NOT $exists CREATE ROUTE AutoCreatedLocal WITH ADDRESS = 'LOCAL'" >create.sql
+    gets blocked Ledger shop.sql routes.csv drop.sql
+    gets arrives Ledger shop.sql routes.csv create.sql
+    gets arrives Ledger shop.sql routes.csv drop.sql create.sql
+    echo "USE Shop IF $exists AND RAND() = 1 DROP ROUTE AutoCreatedLocal" >drop.sql
+    gets cannot-tell Ledger shop.sql routes.csv drop.sql
+    sed -i "s/'LOCAL'/'TCP:\/\/depot:4022'/" create.sql
+    gets cannot-tell Ledger shop.sql routes.csv create.sql
+}
+
+@test "an unnamed export is refused if a script connects to a server with its database" {
+    shop
+    sed -i '1i :connect shop01' shop.sql
+    run -2 ssbroute where --from Shop --to Ledger shop.sql routes.csv
+    contains 'routes.csv' 'shop01' '--instance'
+    gets cannot-tell Ledger shop.sql --instance shop01=routes.csv
+}
+
+@test "routes without names are not taken for databases" {
+    shop
+    printf '%s\n' database_name,remote_service_name,broker_instance,address,is_broker_enabled Shop,Ledger,,TCP://depot:4022,1 >routes.csv
+    run -2 ssbroute where --from Shop --to Ledger shop.sql routes.csv
+    contains 'both sys.databases and sys.routes'
+}
+
+@test "an identifier that a script looks up is in doubt if two partial exports disagree" {
+    shop
+    echo "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Ledger', 'current database' WITH ENCRYPTION = OFF" >>shop.sql
+    for n in 1 2; do printf '%s\n' name,service_broker_guid,is_broker_enabled "Shop,${n}18c991e-7802-41ae-863a-d1d522b37bef,1" >"$n.csv"; done
+    run -0 ssbroute where --json shop.sql 1.csv 1.csv
+    contains '"verdict":"arrives"'
+    run -0 ssbroute where --json shop.sql 1.csv 2.csv
+    contains '"verdict":"cannot-tell"' 'differs between 1.csv and 2.csv'
+}
+
 @test "AutoCreatedLocal does not matter to a service of another server" {
     shop
     gets blocked Billing shop.sql routes.csv

@@ -465,6 +465,32 @@ guide=$BATS_TEST_DIRNAME/../../../../docs/guide
     contains '"verdict":"arrives"'
 }
 
+@test "a question is in doubt if its sender outlasts a teardown that removes what it needs" {
+    cat >demo.sql <<'SQL'
+CREATE DATABASE Shop USE Shop CREATE QUEUE Q CREATE SERVICE Till ON QUEUE Q
+CREATE SERVICE Stock ON QUEUE Q ([DEFAULT]) CREATE SERVICE Ledger ON QUEUE Q ([DEFAULT])
+GO
+CREATE PROCEDURE Try AS BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock' WITH ENCRYPTION = OFF
+GO
+DROP PROCEDURE Try DROP SERVICE Stock
+SQL
+    local question=(where --from Shop --from-service Till)
+    run -0 ssbroute "${question[@]}" --to Stock demo.sql
+    contains 'cannot tell' 'demo.sql:6' 'To apply the teardown'
+    run -0 ssbroute "${question[@]}" --json --to Ledger demo.sql
+    contains '"verdict":"arrives"'
+    echo 'USE master DROP DATABASE Shop' >>demo.sql
+    run -0 ssbroute "${question[@]}" --json --to Stock demo.sql
+    contains '"verdict":"arrives"'
+}
+
+@test "trace-route delivers a reply by the sender's identifier, even if that was not given" {
+    echo "CREATE DATABASE Shop USE Shop CREATE QUEUE Q CREATE SERVICE Till ON QUEUE Q CREATE SERVICE Stock ON QUEUE Q ([DEFAULT])
+        DROP ROUTE AutoCreatedLocal CREATE ROUTE R WITH SERVICE_NAME = 'Stock', ADDRESS = 'LOCAL'" >shop.sql
+    run -0 "$SSBROUTE" trace-route --from Shop --from-service Till --to Stock shop.sql
+    contains 'reply: delivered' MATCH-6
+}
+
 @test "--from-service selects the return route to check" {
     two_servers OrderParts
     echo 'CREATE SERVICE Billing ON QUEUE Q' >>sales.sql

@@ -501,6 +501,7 @@ Complaints Server::set_routes(std::string_view database, std::vector<Route> rout
     entry.facts.doubted_routes.clear();
     entry.facts.doubted_routing.clear();
     entry.facts.dropped_routing.clear();
+    entry.facts.torn_down_routing.clear();
     entry.doubted_services_of.clear();
     Complaints complaints;
     for (auto& route : routes) {
@@ -519,6 +520,7 @@ void Server::set_services(std::string_view database, std::vector<ServiceName> se
     entry.facts.services.clear();
     entry.facts.doubted_services.clear();
     entry.facts.dropped_services.clear();
+    entry.facts.torn_down_services.clear();
     entry.queue_statuses.clear();
     entry.is_known = entry.facts.has_service_list = entry.has_exported_services = true;
     for (auto& service : services) {

@@ -80,7 +80,7 @@ struct Sender {
 struct SkippedChange {
     Change change;
     Place place;
-    /// As Servers::start_script numbers it.
+    /// As Servers::start_script numbers it, or 0 if it comes from a saved import.
     std::size_t script = 0;
 };
 

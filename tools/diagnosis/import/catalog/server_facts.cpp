@@ -228,6 +228,10 @@ void Server::restore_facts(ServerFacts const& saved) {
         entry->facts = std::move(known);
         if (entry->facts.bound_services) set_bindings(database, *entry->facts.bound_services);
         for (auto const& service : entry->facts.services) index_service(database, service.first);
+        for (auto const& [service, place] : entry->facts.torn_down_services)
+            skipped_changes_.push_back({{Aspect::service, Action::removes, database, service}, place});
+        for (auto const& one : entry->facts.torn_down_routing)
+            skipped_changes_.push_back({{Aspect::everything, Action::alters, database}, one.second});
     }
 }
 

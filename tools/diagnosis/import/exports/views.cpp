@@ -221,7 +221,8 @@ std::vector<CatalogueView> views_of(KnownColumns const& columns) {
     if (columns.has(Column::broker_instance) && columns.has(Column::service_name) && !has_route &&
         !columns.has(Column::remote_service_name))
         views.push_back(CatalogueView::event_notifications);
-    else if (has_name && (has_route || columns.has(Column::broker_instance)))
+    else if (has_name ? has_route || columns.has(Column::broker_instance)
+                      : !views.empty() && has_route && columns.has(Column::remote_service_name))
         views.push_back(CatalogueView::routes);
     if (has_name && columns.has_any({Column::service_id, Column::service_queue_id, Column::queue_name}))
         views.push_back(CatalogueView::services);

@@ -341,7 +341,8 @@ std::string endpoint(std::string const& name, std::string const& purpose = "SERV
 TEST(TwoEndpoints, AreTwoServers) {
     std::string const drop = "IF EXISTS (SELECT * FROM sys.endpoints WHERE name = 'E') DROP ENDPOINT E\nGO\n";
     std::string const guard = "IF NOT EXISTS (SELECT * FROM sys.endpoints WHERE name = 'E')\n";
-    for (auto const& text : {endpoint("E"), drop + endpoint("E"), guard + endpoint("E")})
+    for (auto const& text : {endpoint("E"), drop + endpoint("E"), guard + endpoint("E"),
+                             "IF SERVERPROPERTY('EngineEdition') < 5 " + endpoint("E")})
         EXPECT_THAT(routes(scan({{"a.sql", text}, {"b.sql", text}})),
                     ElementsAre(AllOf(HasSubstr("repo/a.sql and repo/b.sql"), HasSubstr("--instance"))));
     EXPECT_FALSE(scan({{"1.sql", endpoint("E")}, {"2.sql", drop}, {"3.sql", endpoint("F")}}));

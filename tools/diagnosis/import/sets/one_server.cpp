@@ -10,33 +10,42 @@
 #include "diagnosis/import/catalog/servers.hpp"
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
+#include "diagnosis/lookup.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
-// A trial run distinguishes the Service Broker endpoint from other endpoints, and follows `:connect`.
+// A trial run distinguishes the Service Broker endpoint from other endpoints, and follows `:connect` and
+// `:r`. A CREATE ENDPOINT that may run counts too.
 bool creates_endpoint(InputFile const& input, FileSet const& files, ImportOptions const& options) {
     Servers trial;
-    auto& endpoint = trial.named(local_server).facts().endpoint;
-    endpoint.exists = {false, {}};
+    auto& server = trial.named(local_server);
+    auto& exists = server.facts().endpoint.exists;
+    exists = {false, {}};
     auto variables = initial_variables(options);
     ScriptStart start{std::string(local_server), options.database, options.now, files.as_sqlcmd()};
+    start.precedes_export = true;  // records the attempts
     if (auto const* project = std::get_if<Project>(&input.content)) {
         start.read_included = files.as_project();
         publish(*project, start, trial);
     } else {
         run_script({input.source->name, std::get<ScriptText>(input.content).text}, start, trial, variables);
     }
-    return is_known_to_be(endpoint.exists, true);
+    return !is_known_to_be(exists, false) && diagnosis::any_of(server.take_attempts(), [](Change const& one) {
+        return one.aspect == Aspect::endpoint && one.action == Action::adds;
+    });
 }
 
-bool has_words(InputFile const& input, FileSet const& files, std::string_view words) {
-    if (auto const* script = std::get_if<ScriptText>(&input.content)) return has_phrase(script->text, words);
+bool needs_trial(InputFile const& input, FileSet const& files) {
+    auto const has_words = [](std::string_view text) {
+        return has_any_phrase(text, {"create endpoint", ":r"});
+    };
+    if (auto const* script = std::get_if<ScriptText>(&input.content)) return has_words(script->text);
     auto const* project = std::get_if<Project>(&input.content);
     return project != nullptr &&
            std::any_of(project->members.begin(), project->members.end(), [&](std::string const& path) {
                auto const member = files.read(path);
-               return member && has_phrase(member->text, words);
+               return member && has_words(member->text);
            });
 }
 
@@ -52,7 +61,7 @@ std::optional<std::pair<Source const*, Source const*>> two_endpoints(InputGroup 
                                                                      ImportOptions const& options) {
     Source const* first = nullptr;
     for (auto const& input : group.inputs) {
-        if (!has_words(input, files, "create endpoint") || !creates_endpoint(input, files, options)) continue;
+        if (!needs_trial(input, files) || !creates_endpoint(input, files, options)) continue;
         if (first != nullptr) return std::pair(first, input.source);
         first = input.source;
     }

@@ -432,7 +432,7 @@ bool is_temporary(std::vector<Statement> const& statements, std::size_t index, s
     return false;
 }
 
-std::optional<Change> only_option_set(If const& statement, std::string const& database) {
+std::optional<Change> only_change(If const& statement, std::string const& database) {
     if (statement.branches.size() != 1 || !statement.otherwise.empty()) return std::nullopt;
     Changes changes;
     bool const does_more = any_statement(statement.branches.front().statements, [&](Statement const& one) {

@@ -48,7 +48,7 @@ bool raises_error(Statement const& statement);
 bool is_temporary(std::vector<Statement> const& statements, std::size_t index, std::string const& database);
 
 /// The change of an IF without ELSE whose only statement changes one fact.
-std::optional<Change> only_option_set(If const& statement, std::string const& database);
+std::optional<Change> only_change(If const& statement, std::string const& database);
 
 /// A statement is cleanup if it, with its nested statements, only drops or disables things.
 enum class Purpose : std::uint8_t { neutral, cleanup, setup };

@@ -495,8 +495,9 @@ Value Evaluation::spaces(Operand const& count) {
 
 std::optional<std::string> Evaluation::selected_database(Operand const& query) {
     if (!query.is_database_query()) return std::nullopt;
-    auto const name = value(query.arguments.back());
+    auto name = value(query.arguments.back());
     if (name.kind != Value::Kind::text) return std::nullopt;
+    name.text.resize(without_trailing_spaces(name.text).size());
     bool const exists = query.kind == Operand::Kind::assumed_database_query ||
                         (!database_.empty() && ascii::equal_without_case(name.text, database_)) ||
                         (server_.has_database(name.text) &&
@@ -552,7 +553,7 @@ bool Evaluation::has_database(std::string const& database) {
 }
 
 std::string Evaluation::database_of(CatalogueQuery const& query) {
-    auto const& name = query.database ? query.database->text : database_;
+    std::string name(without_trailing_spaces(query.database ? query.database->text : database_));
     if (!server_.is_dropped(name) && server_.assume_database(name)) assumed_.push_back(name);
     return name;
 }
@@ -584,12 +585,18 @@ Truth Evaluation::exists(CatalogueQuery const& query) {
     return Truth::not_known;
 }
 
+bool Evaluation::is_pending(Change const& route) const {
+    return pending_.aspect == Aspect::route && !route.object.empty() &&
+           ascii::equal_without_case(pending_.database, route.database) &&
+           ascii::equal_without_case(pending_.object, route.object);
+}
+
 Truth Evaluation::exists_route(CatalogueQuery const& query) {
     auto const database = database_of(query);
     auto const wanted = evaluated(query, *this);
-    if (server_.is_object_in_doubt(
-            {Aspect::route, Action::alters, database, wanted_name(wanted).value_or("")}))
-        return Truth::not_known;
+    Change const subject{Aspect::route, Action::alters, database, wanted_name(wanted).value_or("")};
+    if (wanted.size() == 1 && is_pending(subject)) return known(pending_.action != Action::adds);
+    if (server_.is_object_in_doubt(subject)) return Truth::not_known;
     Search search(wanted, query.view, work_);
     auto const look_at = [&](Route const& route) {
         return search.row([&](std::string_view column) { return cell_of_route(route, column); });

@@ -104,7 +104,8 @@ public:
     /// The value as an operand of a comparison.
     [[nodiscard]] Value compared(Expression const& expression);
     [[nodiscard]] Truth truth(Condition const& condition);
-    /// The same, supposing that a database option has the opposite of the value that the change sets.
+    /// The same, supposing that the change is due: a database option has the opposite value, a route to
+    /// create is missing, or one to alter or drop exists.
     [[nodiscard]] Truth truth_before(Change const& change, Condition const& condition) {
         pending_ = change;
         return truth(condition);
@@ -132,6 +133,7 @@ private:
     Value chosen(std::vector<Operand> const& branches);
     Truth exists(Exists const& condition);
     Truth exists(CatalogueQuery const& query);
+    [[nodiscard]] bool is_pending(Change const& route) const;
     Truth exists_route(CatalogueQuery const& query);
     Truth exists_service(CatalogueQuery const& query);
     Truth exists_binding(CatalogueQuery const& query);

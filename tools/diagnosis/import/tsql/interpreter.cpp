@@ -18,6 +18,7 @@
 #include "diagnosis/import/tsql/procedures.hpp"
 #include "diagnosis/import/tsql/session.hpp"
 #include "diagnosis/import/tsql/teardown.hpp"
+#include "diagnosis/import/tsql/token_searches.hpp"
 #include "diagnosis/model/host_and_port.hpp"
 #include "formats/sql/script.hpp"
 #include "model/ascii.hpp"
@@ -660,6 +661,7 @@ void Interpreter::run_dynamic(std::string const& text, ExecuteString const& stat
 void Interpreter::run_text(std::string const& text, ExecuteString const& statement,
                            std::string const& database) {
     if (!work_.take(work_of_parsing_a_byte * text.size()) || !paths_.is_reachable()) return;
+    if (tsql::has_lost_code(text)) return remarks_.add(undecodable(statement.text.place));
     Scope inner{database, statement.shares_variables ? scope().variables : Variables(),
                 scope().database_doubt};
     work_.take(inner.variables.size());
@@ -766,10 +768,10 @@ Truth Interpreter::truth(Condition const& condition, If const* statement) {
             is_any_assumed |= report(require_database(session_.server(), database));
     }
     if (is_any_assumed) holds = evaluation().truth(condition);
-    // If the branch runs whenever the option is not yet set, the option ends up set either way.
-    if (auto const option =
-            holds == Truth::not_known ? only_option_set(*statement, scope().database) : std::nullopt;
-        option && evaluation().truth_before(*option, condition) == Truth::yes)
+    // If the branch runs whenever its only change is due, the result is the same either way.
+    if (auto const change =
+            holds == Truth::not_known ? only_change(*statement, scope().database) : std::nullopt;
+        change && evaluation().truth_before(*change, condition) == Truth::yes)
         return Truth::yes;
     bool const is_open =
         holds == Truth::yes ? first.missed_rows() : holds == Truth::not_known && branch.checks_server;

@@ -31,6 +31,12 @@ std::optional<std::vector<std::string>> defined_options(Statement const& stateme
     return options;
 }
 
+// A default route that an export may have filtered out has this definition too, if it exists.
+bool recreates_default_route(Statement const& statement, Doubt const& earlier) {
+    return earlier.statement == missing_default_route &&
+           defined_options(statement) == std::vector<std::string>{"", "", "LOCAL", "", ""};
+}
+
 // The error that SQL Server raises for the statement in a transaction. Empty if it is allowed there.
 std::string_view error_in_transaction(Statement const& statement) {
     auto const& what = statement.what;
@@ -194,7 +200,9 @@ Session::Result Session::apply(Statement const& statement) {
             result.may_fail = *earlier;
         if (auto const* earlier = catalog.doubt_on_object(change)) {
             result.may_fail = *earlier;
-            auto effects = change.action == Action::removes ? Changes() : catalog.effects(change);
+            bool const settles =
+                change.action == Action::removes || recreates_default_route(statement, *earlier);
+            auto effects = settles ? Changes() : catalog.effects(change);
             std::move(effects.begin(), effects.end(), std::back_inserter(still_doubted));
         }
     }

@@ -121,9 +121,17 @@ bool mentions_dialog(std::string_view text) {
     return has_phrase(text, "begin dialog") || has_phrase(text, "create event notification");
 }
 
+// SQL Server ignores trailing spaces, such as the padding of a char(n), when it looks up a database.
+Name as_database(Name name) {
+    if (auto const last = name.text.find_last_not_of(' '); last != std::string::npos)
+        name.text.resize(last + 1);
+    return name;
+}
+
 // The database in database.schema.object.
 std::optional<Name> database_in(std::vector<std::optional<Name>> const& parts) {
-    return parts.size() >= 3 ? parts[parts.size() - 3] : std::nullopt;
+    auto const database = parts.size() >= 3 ? parts[parts.size() - 3] : std::nullopt;
+    return database ? std::optional(as_database(*database)) : std::nullopt;
 }
 
 class StatementBuilder {
@@ -306,7 +314,7 @@ private:
                        Transaction{*kind, first_child(node),
                                    has_phrase(source_.text(node), "implicit_transactions")});
         switch (node.kind) {
-            case Kind::use_database: return put(node, statements, UseDatabase{name_in(node)});
+            case Kind::use_database: return put(node, statements, UseDatabase{as_database(name_in(node))});
             case Kind::create_route: return add_create_route(node, statements);
             case Kind::alter_route:
                 return put(node, statements, AlterRoute{name_in(node), route_options(node)});
@@ -411,7 +419,8 @@ private:
     }
 
     void add_create_database(Node const& node, Statements& statements) {
-        CreateDatabase statement{name_in(node), DatabaseOrigin::made, broker_settings(node), switch_in(node)};
+        CreateDatabase statement{as_database(name_in(node)), DatabaseOrigin::made, broker_settings(node),
+                                 switch_in(node)};
         if (children(node).find(Kind::attached) != nullptr) statement.origin = DatabaseOrigin::attached;
         if (children(node).find(Kind::snapshot) != nullptr) statement.origin = DatabaseOrigin::snapshot;
         put(node, statements, std::move(statement));
@@ -420,7 +429,7 @@ private:
     void add_alter_database(Node const& node, Statements& statements) {
         AlterDatabase statement{std::nullopt, broker_settings(node), switch_in(node)};
         if (auto const* const database = children(node).find(Kind::name))
-            statement.database = name(*database);
+            statement.database = as_database(name(*database));
         if (auto const* const renamed = children(node).find(Kind::new_database_name)) {
             remark(*renamed, Severity::warning,
                    "renaming a database is not supported; it keeps its old name");
@@ -452,7 +461,8 @@ private:
     void add_drop_database(Node const& node, Statements& statements) {
         auto const if_absent = absent(node);
         for (auto const& child : children(node))
-            if (child.kind == Kind::name) put(node, statements, DropDatabase{name(child), if_absent});
+            if (child.kind == Kind::name)
+                put(node, statements, DropDatabase{as_database(name(child)), if_absent});
     }
 
     // Services and endpoints.

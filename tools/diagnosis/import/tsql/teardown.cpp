@@ -120,14 +120,27 @@ void doubt_skipped_changes(Server& server, Message const& message, std::optional
         bool const is_needed =
             change.aspect == Aspect::service
                 ? change.object == target.text() || from == ServiceName(change.object)
-                : is_system_database(change.database) ||
+                : change.aspect >= Aspect::endpoint || is_system_database(change.database) ||
                       ascii::equal_without_case(change.database, *message.origin_database) ||
                       server.has_service(change.database, target.text());
-        if (is_needed)
-            server.doubt(change,
-                         {one.place, "a teardown that removes what another script's dialog may need"});
+        if (is_needed) server.doubt(change, {one.place, std::string(skipped_teardown)});
         return is_needed;
     });
+}
+
+void record_skipped_changes(Server& server) {
+    for (auto const& [change, place, script] : server.skipped_changes()) {
+        if (script == 0 || change.aspect == Aspect::queue) continue;
+        for (auto const& effect : server.effects(change)) {
+            // A message that needs the endpoint, or its acknowledgement, uses the routes of msdb.
+            auto& facts = server.facts(effect.aspect >= Aspect::endpoint ? "msdb" : effect.database);
+            if (effect.aspect == Aspect::service)
+                facts.torn_down_services.emplace(effect.object, place);
+            else
+                facts.torn_down_routing.emplace(effect.services.empty() ? catch_all : effect.services.back(),
+                                                place);
+        }
+    }
 }
 
 }  // namespace ssbroute::formats

@@ -64,4 +64,7 @@ private:
 void doubt_skipped_changes(Server& server, Message const& message, std::optional<ServiceName> const& from,
                            SendingStatement const& sender);
 
+/// Adds the other skipped changes to the facts, for the caller's questions and for saved imports.
+void record_skipped_changes(Server& server);
+
 }  // namespace ssbroute::formats

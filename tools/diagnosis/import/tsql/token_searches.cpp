@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "model/ascii.hpp"
+#include "text/utf_8.hpp"
 
 namespace ssbroute::formats::tsql {
 
@@ -35,6 +36,16 @@ std::optional<std::size_t> closing_end(std::string_view module) {
         if (depth == 0) return static_cast<std::size_t>(tokens[at].data() - module.data());
     }
     return std::nullopt;
+}
+
+bool has_lost_code(std::string_view text) {
+    if (!has_lost_characters(text)) return false;
+    Tokens const tokens(text);
+    for (std::size_t at = 0; at < tokens.size(); ++at)
+        if (auto const token = tokens[at];
+            has_lost_characters(token) && token.find_first_of("'\"[") == std::string_view::npos)
+            return true;
+    return false;
 }
 
 std::set<std::size_t> timer_only_dialogs(std::string_view batch) {

@@ -20,6 +20,9 @@ std::size_t end_of_header(Tokens const& tokens);
 /// The offset of the END that closes the body of a module, if the body begins with a plain BEGIN.
 std::optional<std::size_t> closing_end(std::string_view module);
 
+/// Whether decoding lost a character outside the comments, strings and quoted names.
+bool has_lost_code(std::string_view text);
+
 /// The offsets of the BEGIN DIALOG statements whose handle gets a timer, but no SEND.
 std::set<std::size_t> timer_only_dialogs(std::string_view batch);
 

@@ -65,5 +65,28 @@ TEST(Teardown, PutsInDoubtWhatALaterFileNeeds) {
         "++");
 }
 
+TEST(Teardown, IsKeptInASavedImport) {
+    Source const saved{"1.json",
+                       formats::write_import(import_of({{"1.sql", setup + dialog + drop_services}})).dump()};
+    EXPECT_EQ(verdicts_of({saved}), "+");
+    EXPECT_EQ(verdicts_of({saved, {"2.sql", "USE Shop\nGO\n" + procedure("A")}}), "?");
+}
+
+TEST(Teardown, PutsAnEndpointInDoubtForALaterFile) {
+    auto const followed_by = [](std::string const& cleanup) {
+        return verdicts_of(
+                   {{"1.sql", working_setup + cleanup},
+                    {"2.sql",
+                     ":connect store\nUSE Books CREATE ROUTE Out WITH SERVICE_NAME = 'Depot', ADDRESS = "
+                     "'TCP://depot:4022'\n"
+                     "BEGIN DIALOG @h FROM SERVICE Ledger TO SERVICE 'Depot' WITH ENCRYPTION = OFF\nGO\n"
+                     ":connect depot\nUSE Yard CREATE ROUTE Books WITH SERVICE_NAME = 'Ledger', ADDRESS = "
+                     "'TCP://store:4022'"}})
+            .back();
+    };
+    EXPECT_EQ(followed_by("USE master DROP DATABASE Store"), '+');
+    EXPECT_EQ(followed_by("USE master DROP DATABASE Store DROP ENDPOINT Gate"), '?');
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::teardown

@@ -376,5 +376,19 @@ TEST(IdentifierQuery, ImpliesADatabaseOnlyInItsPlainForm) {
     EXPECT_FALSE(implies_database("SET @v = (SELECT TOP 1 service_broker_guid", ")"));
 }
 
+TEST(Padding, IsNoPartOfADatabaseName) {
+    std::string const padded =
+        "DECLARE @name char(10) = 'Books', @sql nvarchar(99), @guid uniqueidentifier\n";
+    EXPECT_EQ(
+        verdicts_after(padded +
+                       "SET @sql = 'ALTER DATABASE ' + QUOTENAME(@name) + ' SET DISABLE_BROKER' EXEC(@sql)"),
+        "+-+");
+    EXPECT_EQ(
+        verdicts_after(padded +
+                       "SELECT @guid = service_broker_guid FROM sys.databases WHERE name = @name\n"
+                       "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Ledger', @guid WITH ENCRYPTION = OFF"),
+        "++++");
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::values
