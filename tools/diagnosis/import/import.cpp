@@ -683,9 +683,12 @@ std::optional<Reported> Importer::apply_removals(ImportedMessage& message, std::
         // A dialog that a script begins itself has been sent by the time that a later statement drops its
         // service.
         if (!sender.definition && !sender.lacks_service && message.from_service_name) {
-            auto const& dropped =
-                servers_.named(message.instance).facts(*message.message.origin_database).dropped_services;
-            if (auto const drop = dropped.find(message.from_service_name->text()); drop != dropped.end())
+            auto& server = servers_.named(message.instance);
+            Change const removal{Aspect::service, Action::removes, *message.message.origin_database,
+                                 message.from_service_name->text()};
+            auto const& dropped = server.facts(removal.database).dropped_services;
+            if (auto const drop = dropped.find(removal.object);
+                drop != dropped.end() && !server.is_object_in_doubt(removal))
                 last.removed_at = drop->second;
         }
         auto const& doubt = sender.doubt ? sender.doubt : last.doubt;

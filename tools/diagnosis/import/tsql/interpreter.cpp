@@ -150,6 +150,7 @@ private:
     void run_text(std::string const& text, ExecuteString const& statement, std::string const& database);
     void run_procedure(std::shared_ptr<Procedure const> const& procedure, ProcedureCall const& call);
     void run_split_off(Module const& module);
+    void run_branches(If const& one, Goal end);
     void run_until_stable(While const& loop, Doubt const& cause);
     void run_round(While const& loop);
     // A dialog in a called procedure was added with its definition.
@@ -218,6 +219,7 @@ private:
     Goal changeset_end_ = paths_.new_target();
     std::optional<Doubt> changeset_doubt_;
     std::optional<Goal> catch_block_;
+    std::size_t existence_tests_ = 0;  // the unknown conditions of enclosing IFs that read the catalog
     Frame frame_;
     Statement const* statement_ = nullptr;
     int depth_ = 0;                   // of procedures and dynamic SQL
@@ -521,8 +523,9 @@ void Interpreter::change_catalog() {
 std::shared_ptr<Sender> Interpreter::define_sender(DropSender const& name) {
     auto& sender = sender_named(name);
     // A definition that may not run shares the fate of the earlier one.
-    if (sender && !sender->removed_at && paths_.doubt() != nullptr) return sender;
-    if (sender) *sender = {place(), true};
+    bool const may_remain = sender && !sender->removed_at && paths_.doubt() != nullptr;
+    if (may_remain && !sender->doubt) return sender;
+    if (sender && !may_remain) session_.remove(sender, {place(), true});
     sender = std::make_shared<Sender>();
     teardown_.add(sender);
     return sender;
@@ -537,11 +540,14 @@ void Interpreter::operator()(CreateEventNotification const& one) {
     add_dialog(one, define_sender(name));
 }
 
-// The usual condition on a DROP only tests whether the object exists, so any DROP that may run counts.
 void Interpreter::operator()(DropSender const& one) {
     if (!servers_.has(session_.server_name())) return;
     auto const& sender = sender_named(one);
-    if (sender && !(teardown_.has_begun() && teardown_.is_own(sender))) sender->removed_at = place();
+    if (!sender || sender->removed_at || (teardown_.has_begun() && teardown_.is_own(sender))) return;
+    if (paths_.count_waiting() > existence_tests_)
+        sender->doubt = *paths_.doubt();
+    else
+        session_.remove(sender, {place()});
 }
 
 void Interpreter::operator()(Unsimulated const& one) {
@@ -782,28 +788,34 @@ Truth Interpreter::truth(Condition const& condition, If const* statement) {
 }
 
 void Interpreter::operator()(If const& one) {
+    auto const outer_tests = existence_tests_;
     auto const end = paths_.new_target();
+    run_branches(one, end);
+    paths_.arrive(end);
+    existence_tests_ = outer_tests;
+}
+
+void Interpreter::run_branches(If const& one, Goal end) {
     for (auto const& branch : one.branches) {
         auto const holds = truth(branch.condition, &one);
         if (holds == Truth::yes) {
             for (auto const& other : one.branches)
                 if (&other > &branch) session_.skip(other.statements);
             session_.skip(one.otherwise);
-            run(branch.statements);
-            return paths_.arrive(end);
+            return run(branch.statements);
         }
         if (holds != Truth::not_known) session_.skip(branch.statements);
         if (holds != Truth::not_known ||
             (branch.statements.empty() && one.otherwise.empty() && one.branches.size() == 1))
             continue;
         Doubt const cause{branch.condition.place, "IF " + shortened(shown(branch.condition.text))};
+        if (reads_catalog(branch)) ++existence_tests_;
         perhaps(cause, [&] {
             run(branch.statements);
             paths_.jump(end, cause);
         });
     }
     run(one.otherwise);
-    paths_.arrive(end);
 }
 
 void Interpreter::operator()(While const& one) {

@@ -272,7 +272,13 @@ void Session::doubt(Changes changes, Doubt const& cause, bool on_all_servers) {
     }
 }
 
+void Session::remove(std::shared_ptr<Sender> const& sender, Sender removal) {
+    if (paths_.current().transactions.most > 0 && !sender->removed_at) removed_senders_.push_back(sender);
+    *sender = std::move(removal);
+}
+
 void Session::doubt_journal(std::size_t first, Doubt const& cause) {
+    for (auto const& sender : std::exchange(removed_senders_, {})) *sender = {.doubt = cause};
     if (first >= journal_.size()) return;
     remarks_.add({cause.place, Severity::note,
                   fmt::format("not evaluated: {}; the facts that it changed are in doubt", cause.statement)});
@@ -291,6 +297,7 @@ void Session::apply(Transaction const& statement, Place const& place) {
             if (statement.is_implicit) implicit_since_ = place;
             if (open.most == 0) {
                 open.first_change = journal_.size();
+                removed_senders_.clear();
                 transaction_start_ = place;
                 is_transaction_implicit_ = statement.is_implicit;
             }

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -43,6 +44,8 @@ public:
     /// Executes a catalog statement if it is known to run. Otherwise doubts the facts that it would change.
     Result apply(Statement const& statement);
     void apply(Transaction const& statement, Place const& place);
+    /// Drops or replaces a procedure, trigger or event notification. A rollback puts the removal in doubt.
+    void remove(std::shared_ptr<Sender> const& sender, Sender removal);
     /// The error for dropping a queue or contract that a service is known to use.
     Complaints remaining_references(Statement const& statement);
     /// Registers the names of the queues in a batch of the script, before any batch runs.
@@ -84,6 +87,7 @@ private:
     // The effects of the statements that ran in a transaction. A savepoint is an index into them.
     Changes journal_;
     std::map<std::string, std::size_t> savepoints_;
+    std::vector<std::shared_ptr<Sender>> removed_senders_;  // by the open transaction
     Place transaction_start_;
     bool is_transaction_implicit_ = false;
     std::optional<Place> implicit_since_;  // SET IMPLICIT_TRANSACTIONS ON

@@ -9,18 +9,17 @@
 namespace ssbroute::formats {
 namespace {
 
-// The usual condition on a DROP only tests whether the object exists.
-bool reads_catalog(If::Branch const& branch) {
-    return has_any_phrase(branch.condition.text,
-                          {"sys", "sysobjects", "sysdatabases", "information_schema", "object_id", "db_id"});
-}
-
 bool is_optional(Statement const& statement) {
     auto const* choice = std::get_if<If>(&statement.what);
     return choice != nullptr && !std::all_of(choice->branches.begin(), choice->branches.end(), reads_catalog);
 }
 
 }  // namespace
+
+bool reads_catalog(If::Branch const& branch) {
+    return has_any_phrase(branch.condition.text,
+                          {"sys", "sysobjects", "sysdatabases", "information_schema", "object_id", "db_id"});
+}
 
 Teardown::Object Teardown::object_of(std::string const& server, Change const& change) {
     // A server has one endpoint, and the status of a queue belongs to the queue.

@@ -14,6 +14,9 @@
 
 namespace ssbroute::formats {
 
+/// Such a condition on a DROP usually only tests whether the object exists.
+bool reads_catalog(If::Branch const& branch);
+
 class Teardown {
 public:
     explicit Teardown(Servers& servers) : servers_(servers) {}

@@ -45,6 +45,29 @@ TEST(Cleanup, LeavesOutAnEarlierDialogWhoseSenderItDrops) {
     EXPECT_EQ(demo("DROP SERVICE Till " + dialog), "-");
 }
 
+TEST(Cleanup, KeepsADialogWhoseSendingServiceMayRemain) {
+    EXPECT_EQ(demo(dialog + "BEGIN TRAN DROP SERVICE Till ROLLBACK"), "?");
+    EXPECT_EQ(demo(dialog + "BEGIN TRAN DROP SERVICE Till COMMIT"), "");
+}
+
+TEST(Cleanup, PutsTheFaultOfAProcedureThatMayRemainInDoubt) {
+    auto const migration = [](std::string const& script) {
+        return verdicts_of({{"1.sql", setup + procedure("A")},
+                            {"2.sql", "USE Shop ALTER DATABASE Shop SET DISABLE_BROKER\nGO\n" + script}});
+    };
+    for (auto const* script :
+         {"BEGIN TRAN DROP PROCEDURE A ROLLBACK", "BEGIN TRAN DROP PROCEDURE A",
+          "BEGIN TRAN\nGO\nALTER PROCEDURE A AS PRINT 1\nGO\nROLLBACK", "IF RAND() > 0.5 DROP PROCEDURE A",
+          "IF RAND() > 0.5 RETURN IF OBJECT_ID('A') IS NOT NULL DROP PROCEDURE A"})
+        EXPECT_EQ(migration(script), "?") << script;
+    for (auto const* script :
+         {"BEGIN TRAN DROP PROCEDURE A COMMIT BEGIN TRAN ROLLBACK",
+          "IF OBJECT_ID('A') IS NOT NULL DROP PROCEDURE A",
+          "IF OBJECT_ID('A') IS NULL PRINT 1 ELSE DROP PROCEDURE A",
+          "IF RAND() > 0.5 DROP PROCEDURE A\nGO\nCREATE OR ALTER PROCEDURE A AS PRINT 1"})
+        EXPECT_EQ(migration(script), "") << script;
+}
+
 TEST(Teardown, PutsInDoubtWhatItsScriptDidNotCreate) {
     auto const migration = [](std::string const& more) {
         return verdicts_of({{"1.sql", setup + procedure("A")},
