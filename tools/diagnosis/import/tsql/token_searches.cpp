@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
-#include "text/utf_8.hpp"
 
 namespace ssbroute::formats::tsql {
 
