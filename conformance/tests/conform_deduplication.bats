@@ -58,7 +58,8 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
 }
 
 @test "an unsupported shape fails, unless it is newer than the list" {
-    local partial=(--filter 'deduplication/different-*' --impl "node '$root/conformance/implementations/node/adapter.mjs'")
+    local partial=(--filter 'deduplication/different-*' --filter 'examples/1-*/outgoing-service-here'
+        --impl "node '$root/conformance/implementations/node/adapter.mjs'")
     command -v node || skip 'Node.js is not installed'
     run -1 conform "${partial[@]}"
     shows '^unsupported 1 case: lifetimes'

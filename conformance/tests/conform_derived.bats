@@ -99,11 +99,13 @@ FAULTS
 }
 
 @test "a list of known failures from edition 2 need not list the value cases" {
-    local only
+    local only listed=examples/1-default-configuration/outgoing-service-absent
     only=(--impl "$(always '{"unsupported": "everything"}')" --known known.txt --filter 'derived/*service-emoji.*')
-    echo 'complete decisions edition 2' >known.txt
-    run -0 conform "${only[@]}"
+    printf '%s\n' 'complete decisions edition 2' "unsupported $listed" >known.txt
+    run -0 conform "${only[@]}" --filter "$listed"
     shows '^[0-9]+ unsupported cases are newer than the list of known failures'
-    echo 'complete decisions edition 3' >known.txt
+    # The list names none of these cases, so this run tests nothing.
     run -1 conform "${only[@]}"
+    sed -i 's/edition 2/edition 3/' known.txt
+    run -1 conform "${only[@]}" --filter "$listed"
 }
