@@ -57,7 +57,6 @@ public:
             if (part.rows.is_whole && !kept_apart_.contains(part.server))
                 result_.complete.push_back(part.server);
             if (!part.rows.name().empty()) add_alias(part);
-            note_changed_identifiers(part);
             if (part.rows.is_whole) keep_newest_export(part);
         }
         if (fault_) return tl::unexpected(*fault_);
@@ -246,20 +245,20 @@ private:
         }
     }
 
-    void note_changed_identifiers(ExportPart const& part) {
-        auto& identifiers = identifiers_[part.server];
-        for (auto const& row : part.rows.databases) {
-            if (!row.service_broker_guid) continue;
-            auto const& [other, file] =
-                identifiers.try_emplace(row.name, *row.service_broker_guid, part.file).first->second;
-            if (other == *row.service_broker_guid) continue;
-            Doubt const doubt{{},
-                              fmt::format("the broker GUID of {} differs between {} and {}, and the "
-                                          "script may have run before it changed",
-                                          row.name, file, part.file)};
-            for (auto const& one : {other, *row.service_broker_guid})
-                result_.changed_identifiers.emplace(one, doubt);
-        }
+    void note_changed_identifiers(ExportPart const& first, ExportPart const& second) {
+        std::map<std::string, BrokerIdentifier, LessWithoutCase> identifiers;
+        for (auto const* part : {&first, &second})
+            for (auto const& row : part->rows.databases) {
+                if (!row.service_broker_guid) continue;
+                auto const& other = identifiers.emplace(row.name, *row.service_broker_guid).first->second;
+                if (other == *row.service_broker_guid) continue;
+                Doubt const doubt{{},
+                                  fmt::format("the broker GUID of {} differs between {} and {}, and the "
+                                              "script may have run before it changed",
+                                              row.name, first.file, second.file)};
+                for (auto const& one : {other, *row.service_broker_guid})
+                    result_.changed_identifiers.emplace(one, doubt);
+            }
     }
 
     void keep_newest_export(ExportPart const& part) {
@@ -272,6 +271,7 @@ private:
                     fmt::format("cannot tell whether {} and {} are exports of two servers", earlier->file,
                                 part.file),
                     option_names_));
+        note_changed_identifiers(*earlier, part);
         if (auto warning =
                 outdated_export(part.file, part.rows, earlier->rows.properties.utc_time, earlier->file)) {
             reported_.push_back(std::move(*warning));
@@ -298,9 +298,6 @@ private:
     ServerNames names_;
     std::map<std::string, ExportPart const*, LessWithoutCase> first_exports_;
     std::map<std::string, ExportPart const*, LessWithoutCase> whole_exports_;
-    // The first identifier that was exported for each server and database, with its file.
-    using Identifiers = std::map<std::string, std::pair<BrokerIdentifier, std::string>, LessWithoutCase>;
-    std::map<std::string, Identifiers, LessWithoutCase> identifiers_;
     std::unordered_map<std::string, std::string> live_servers_;  // by fingerprint
     bool has_unnamed_configuration_ = false;
     bool has_named_group_ = false;

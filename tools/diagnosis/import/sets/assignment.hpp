@@ -26,7 +26,7 @@ struct ServerAssignment {
     std::vector<std::pair<BoundName, std::string>> merges = {};
     /// The files that could describe any of the candidates.
     std::vector<std::string> ambiguous = {};
-    /// The identifiers that differ between two exports of a server.
+    /// The identifiers that differ between two complete exports of a server, only one of which is applied.
     std::map<BrokerIdentifier, Doubt> changed_identifiers = {};
 };
 

@@ -64,10 +64,7 @@ void PlaceholderReveal::reveal(ServerRows const& rows, std::map<BrokerIdentifier
     for (auto const& row : rows.databases) {
         auto const placeholder = server.identifier(row.name);
         auto const& real = row.service_broker_guid;
-        if (!real || !placeholder) continue;
-        // An earlier export may have revealed another identifier.
-        if (doubts_.contains(*placeholder)) doubts_.emplace(*real, doubts_.at(*placeholder));
-        if (!servers.is_placeholder(*placeholder)) continue;
+        if (!real || !placeholder || !servers.is_placeholder(*placeholder)) continue;
         if (auto const doubt = server.doubt_on_placeholder(row.name)) doubts.emplace(*real, *doubt);
         if (changed.contains(*real)) doubts.emplace(*real, changed.at(*real));
         revealed.emplace(*placeholder, *real);

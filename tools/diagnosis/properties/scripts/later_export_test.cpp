@@ -105,7 +105,7 @@ TEST(LaterExport, DoesNotReviveAnIdentifierThatWasReplaced) {
     for (auto const* form : {dialog, notification, queried_dialog, queried_route}) {
         SCOPED_TRACE(form);
         EXPECT_EQ(verdicts_of({script_with(form), export_of({shop()})}), "+");
-        EXPECT_EQ(verdicts_of({script_with(form), export_of({shop(1)}), export_of({shop(2)})}), "?");
+        EXPECT_EQ(verdicts_of({script_with(form), export_of({shop(1)}), export_of({shop(2)})}), "-");
         EXPECT_EQ(
             verdicts_of({script_with(form, "ALTER DATABASE Sales SET NEW_BROKER"), export_of({shop()})}),
             "-");
