@@ -73,14 +73,28 @@ gets() {
     contains 'both sys.databases and sys.routes'
 }
 
-@test "an identifier that a script looks up is in doubt if two partial exports disagree" {
+@test "an identifier that a script looks up is stale if a later partial export changes it, and in doubt if complete exports disagree" {
     shop
     echo "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Ledger', 'current database' WITH ENCRYPTION = OFF" >>shop.sql
-    for n in 1 2; do printf '%s\n' name,service_broker_guid,is_broker_enabled "Shop,${n}18c991e-7802-41ae-863a-d1d522b37bef,1" >"$n.csv"; done
-    run -0 ssbroute where --json shop.sql 1.csv 1.csv
-    contains '"verdict":"arrives"'
+    for n in 1 2; do
+        guid=${n}18c991e-7802-41ae-863a-d1d522b37bef
+        printf '%s\n' name,service_broker_guid,is_broker_enabled "Shop,$guid,1" >"$n.csv"
+        cat >"$n.json" <<EOF
+{"server_properties": [{"server_name": "shop01"}],
+ "sys.databases": [{"name": "Shop", "service_broker_guid": "$guid", "is_broker_enabled": true}],
+ "sys.routes": [{"database_name": "Shop", "name": "AutoCreatedLocal", "remote_service_name": null, "broker_instance": null, "address": "LOCAL"}],
+ "sys.services": [{"database_name": "Shop", "name": "Till"}, {"database_name": "Shop", "name": "Ledger"}],
+ "sys.service_broker_endpoints": [], "sys.transmission_queue": []}
+EOF
+    done
+    for format in csv json; do
+        run -0 ssbroute where --json shop.sql "1.$format" "1.$format"
+        contains '"verdict":"arrives"'
+    done
     run -0 ssbroute where --json shop.sql 1.csv 2.csv
-    contains '"verdict":"cannot-tell"' 'differs between 1.csv and 2.csv'
+    contains '"verdict":"blocked"' 118c991e-7802-41ae-863a-d1d522b37bef
+    run -0 ssbroute where --json shop.sql 1.json 2.json
+    contains '"verdict":"cannot-tell"' 'differs between 1.json and 2.json'
 }
 
 @test "AutoCreatedLocal does not matter to a service of another server" {
