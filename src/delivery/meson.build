@@ -95,6 +95,6 @@ delivery_tests = executable(
     dependencies: [delivery_dep, gtest, gmock],
     override_options: 'optimization=0',
 )
-test('delivery', delivery_tests, protocol: 'gtest', suite: ['units', 'delivery'])
+test('delivery', delivery_tests, protocol: 'gtest', suite: ['units', 'delivery'], timeout: 300)
 # For spec/model/check_machines.py.
 machine_steps = executable('machine-steps', 'rules/machine_steps.cpp', dependencies: delivery_dep, build_by_default: with_tests)

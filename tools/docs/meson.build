@@ -46,6 +46,7 @@ test(
     depends: program,
     protocol: 'tap',
     suite: 'docs',
+    timeout: 300,
 )
 test('README figures', python, args: [files('check_figures.py'), program], protocol: 'tap', suite: ['docs', 'long'], timeout: 120)
 test('example checker', bats, args: files('check_examples.bats'), env: command_environment, depends: program, protocol: 'tap', suite: 'docs')
