@@ -35,4 +35,10 @@ std::optional<BrokerIdentifier> BrokerIdentifier::from_guid(std::string text) {
     return identifier;
 }
 
+BrokerIdentifier BrokerIdentifier::placeholder(std::string guid) {
+    BrokerIdentifier identifier(std::move(guid));
+    identifier.canonical_ = '{' + identifier.canonical_ + '}';
+    return identifier;
+}
+
 }  // namespace ssbroute

@@ -21,6 +21,15 @@ using ssbroute::Place;
 /// Whether the server says so for certain, or only if it is as it was assumed to be.
 enum class Certainty : std::uint8_t { certain, assumed };
 
+/// The remarks that other code needs to recognize.
+enum class RemarkKind : std::uint8_t {
+    other,
+    dialog_not_evaluated,  ///< a dialog whose target is only known at run time
+    database_exists,       ///< CREATE DATABASE of an existing database
+    object_exists,         ///< the same for a route, service or endpoint
+    undecodable,           ///< decoding has damaged a name or code
+};
+
 /// How the remark on a dialog with a run-time target begins.
 inline constexpr std::string_view dialog_not_evaluated = "dialog not evaluated: ";
 
@@ -38,6 +47,7 @@ struct Reported {
     bool is_omission = false;
     /// A note that is printed like a warning. The JSON of an import does not keep this flag.
     bool explains_result = false;
+    RemarkKind kind = RemarkKind::other;
 
     /// How much it matters.
     [[nodiscard]] Severity weight() const {
@@ -64,7 +74,9 @@ inline Reported omission(Place place, Severity severity, std::string message) {
 
 /// The remark on a name or on code that decoding has damaged. It makes run_script refuse the script.
 inline Reported undecodable(Place place) {
-    return omission(std::move(place), Severity::warning, std::string(not_utf_8));
+    auto remark = omission(std::move(place), Severity::warning, std::string(not_utf_8));
+    remark.kind = RemarkKind::undecodable;
+    return remark;
 }
 
 }  // namespace ssbroute::formats

@@ -46,6 +46,11 @@ Complaints without_effect_unless(bool is_unknown, std::string message) {
     return {{Severity::error, std::move(message) + ", according to the given files", Certainty::assumed}};
 }
 
+Complaints with_kind(RemarkKind kind, Complaints complaints) {
+    complaints.back().kind = kind;
+    return complaints;
+}
+
 Complaints no_database(std::string_view database) {
     return without_effect(numbered(911, fmt::format("database {} does not exist", in_quotes(database))));
 }
@@ -246,9 +251,9 @@ bool Server::assume_database(std::string_view database) {
 Complaints Server::create_database(std::string_view database) {
     if (auto* existing = databases_.find(database)) {
         existing->doubted_existence.reset();
-        return without_effect_unless(
-            !existing->is_known,
-            numbered(1801, fmt::format("database {} already exists", in_quotes(database))));
+        auto message = numbered(1801, fmt::format("database {} already exists", in_quotes(database)));
+        return with_kind(RemarkKind::database_exists,
+                         without_effect_unless(!existing->is_known, std::move(message)));
     }
     auto& entry = add_database(database);
     entry.is_known = entry.knows_routes = entry.facts.has_service_list = true;
@@ -311,8 +316,9 @@ Complaints Server::create_service(std::string_view database, std::string_view se
     auto* entry = databases_.find(database);
     if (entry == nullptr) return no_database(database);
     if (entry->services.add(service, ServiceName(std::string(service))) == nullptr)
-        return without_effect(fmt::format("message 2714: service {} already exists in database {}",
-                                          in_quotes(service), in_quotes(entry->name)));
+        return with_kind(RemarkKind::object_exists,
+                         without_effect(fmt::format("message 2714: service {} already exists in database {}",
+                                                    in_quotes(service), in_quotes(entry->name))));
     entry->facts.dropped_services.erase(std::string(service));
     dropped_with_.erase(std::string(service));
     if (contracts == Contracts::none) entry->without_contract.emplace(service);
@@ -364,7 +370,10 @@ Complaints Server::create_route(std::string_view database, std::string_view rout
     if (entry == nullptr) return no_database(database);
     auto judgment = judge(route, definition, now);
     // DEFINE-11. Route names must be unique within a database.
-    if (entry->routes.find(route) != nullptr) judgment.forbid(second_route(route, entry->name));
+    if (entry->routes.find(route) != nullptr) {
+        judgment.forbid(second_route(route, entry->name));
+        return with_kind(RemarkKind::object_exists, judgment.complaints());
+    }
     if (judgment.has_effect)
         entry->routes.add(route, made(route, definition, expiry(definition.lifetime, now)));
     if (auto const* added = entry->routes.find(route)) route_domains_.add(*added);

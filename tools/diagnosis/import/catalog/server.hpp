@@ -45,6 +45,17 @@ struct Complaint {
     Certainty certainty = Certainty::certain;
     /// As in Reported.
     bool is_omission = false;
+    RemarkKind kind = RemarkKind::other;
+
+    /// The complaint as a remark on the statement at this place.
+    [[nodiscard]] Reported at(Place place) const {
+        return {.place = std::move(place),
+                .severity = severity,
+                .message = message,
+                .certainty = certainty,
+                .is_omission = is_omission,
+                .kind = kind};
+    }
 
     friend bool operator==(Complaint const&, Complaint const&) = default;
 };
