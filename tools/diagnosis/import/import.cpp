@@ -26,10 +26,10 @@
 #include "diagnosis/import/sets/moved_scripts.hpp"
 #include "diagnosis/import/sets/one_server.hpp"
 #include "diagnosis/import/sets/placeholders.hpp"
+#include "diagnosis/import/sets/teardowns.hpp"
 #include "diagnosis/import/sets/undone_scripts.hpp"
 #include "diagnosis/import/tsql/dialogs.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
-#include "diagnosis/import/tsql/teardown.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/message_age.hpp"
 #include "formats/json/scenario_json.hpp"
@@ -83,7 +83,6 @@ private:
     // Whether the current script follows waiting messages only because of the names in their folder.
     bool is_beside_queue();
     void resolve_final_identifiers();
-    void doubt_teardowns();
     void find_exports_of_connected_servers();
     bool is_created_later(std::string const& name);
     void report(std::vector<Reported> reported);
@@ -130,8 +129,7 @@ private:
     std::span<InputFile const> unread_;  // the rest of the current group
     // For each queue and contract of the group, the last file that creates it. Built when it is first needed.
     std::optional<std::unordered_map<std::string, InputFile const*>> last_creators_;
-    // The senders of each message from a script, by its index in the result.
-    std::map<std::size_t, std::vector<SendingStatement>> senders_;
+    MessageSenders senders_;
     PlaceholderReveal placeholders_;
     // The last NEW_BROKER, by lowercase server name and database.
     std::map<std::string, ByName<Renewal>> renewals_;
@@ -589,17 +587,6 @@ void Importer::add_script(ScriptResult script, std::string const& server) {
     }
 }
 
-void Importer::doubt_teardowns() {
-    for (auto& server : servers_.all())
-        for (auto next = senders_.begin(); next != senders_.end() && !server.skipped_changes().empty();
-             ++next) {
-            auto const& one = result_.messages[next->first];
-            for (auto const& sender : next->second)
-                if (!sender.definition || !sender.definition->removed_at)
-                    doubt_skipped_changes(server, one.message, one.from_service_name, sender);
-        }
-}
-
 void Importer::resolve_final_identifiers() {
     Remarks remarks;
     for (auto& one : result_.messages) {
@@ -788,8 +775,7 @@ Expected<Import> Importer::take() {
     report(undone_.warnings(options_.option_names));
     resolve_final_identifiers();
     placeholders_.apply_doubts(servers_);
-    doubt_teardowns();
-    for (auto& server : servers_.all()) record_skipped_changes(server);
+    doubt_teardowns(servers_, result_.messages, senders_);
     servers_.assume_ports();
     // If no file describes a server, it is as it is when it is new.
     if (servers_.all().empty() && given_.empty())

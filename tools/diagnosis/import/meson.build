@@ -32,6 +32,7 @@ import_library = static_library(
         'sets/moved_scripts.cpp',
         'sets/one_server.cpp',
         'sets/placeholders.cpp',
+        'sets/teardowns.cpp',
         'sets/undone_scripts.cpp',
     ),
     # When an InputFile is moved, g++ 14 warns about the alternatives that its variant does not hold.
