@@ -150,11 +150,13 @@ SSBROUTE_API ssbroute_result* ssbroute_lint_files(ssbroute_file const* files, si
  *   "script"         what `ssbroute where --fix` writes
  *   "unknown_hosts"  the host name for each address that matches no server in the input
  *   "files"          [{"name", "read_as", "servers", "is_skipped", "is_server_assumed"}]
+ *   "now"            the time at which route lifetimes were evaluated
  *   "reported", "servers", "services"  remarks about the files, and what the files describe
  * Additional options:
  *   "aliases"            as for ssbroute_lint
  *   "to": "OrderParts"   ask about this service instead of the messages in the input; "from" (a database),
  *                        "from_service", "identifier" and "sent_by" describe the message further
+ *   "readings"           as for ssbroute_oracle_new
  *   "after_fixes": true  answer as if the verified fixes had been applied
  *   "distinct": true     answer identical messages only once
  *   "map": "svg"         add "map", in "svg", "mmd" or "dot"; "map_group": 0 draws only that group

@@ -315,6 +315,8 @@ export interface WhereOptions extends EstateOptions {
     from_service?: string | null;
     identifier?: string | null;
     sent_by?: 'initiator' | 'target' | null;
+    /** Overrides the preferred answers to readings. */
+    readings?: Readings | null;
     /** Answer as if the verified fixes had been applied. */
     after_fixes?: boolean | null;
     /** Answer identical messages only once. */
@@ -390,6 +392,8 @@ export interface Diagnosis {
     groups: { messages: number; answers: number[] }[];
     /** All fixes. Only the verified ones execute. */
     script: string;
+    /** The time at which route lifetimes were evaluated. */
+    now: string;
     /** The host name for each address that matches no server in the input. */
     unknown_hosts: Record<string, string>;
     /** `is_server_assumed` marks scripts that name no server, if the other files leave open which one is meant. */

@@ -201,7 +201,8 @@ Diagnosis diagnose_all(Estate const& estate, std::vector<Conversation> const& co
         MessageAnswer answer{estate.server(one.server).name,
                              *Scenario::create(found.estate.targets(one.server), one.message, estate.now()),
                              one.from_service, one.is_waiting() || !has_waiting ? one.dialog.count : 0};
-        if (auto outcomes = first_outcomes(answer.scenario, question.limits, question.lists_expired_routes)) {
+        if (auto outcomes = first_outcomes(answer.scenario, estate.profile(), question.limits,
+                                           question.lists_expired_routes)) {
             answer.outcomes = std::move(*outcomes);
             within_limit.push_back(one);
         } else {

@@ -128,7 +128,7 @@ OrderedJson write_message_answer(diagnosis::Estate const& estate, MessageAnswer 
 
     for (auto const& one : answer.outcomes)
         value[one.readings.empty() ? "permitted" : "contested"].push_back(
-            formats::write_outcome(one.outcome, one.readings, {}));
+            formats::write_outcome(one.outcome, one.readings, estate.profile()));
     value["causes"] = write_causes(answer, answer.server, diagnosis::Leg::message, estate.now());
     for (auto const& one : answer.diagnostics)
         value["diagnostics"].push_back(write_diagnostic(one, estate.now()));

@@ -26,8 +26,8 @@ Expected<HopDecision> decision_at(diagnosis::Estate const& estate, diagnosis::Pa
         .and_then(
             [&](Instance const& instance) { return Scenario::create(instance, hop.message, estate.now()); })
         .map([&](Scenario const& scenario) {
-            auto const picks =
-                first_picks({}, scenario, [&](Outcome const& one) { return is_outcome_of(hop, one); });
+            auto const picks = first_picks({estate.profile()}, scenario,
+                                           [&](Outcome const& one) { return is_outcome_of(hop, one); });
             // An undecided hop has no outcome to look for.
             return HopDecision{scenario, picks.value_or(Picks())};
         });

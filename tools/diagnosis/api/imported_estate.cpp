@@ -40,8 +40,8 @@ std::optional<diagnosis::Estate> earlier_estate(diagnosis::Estate const& estate,
         return servers[one.server].instance.database(one.message.origin_database.value_or("msdb")) == nullptr;
     };
     if (waiting.empty() || diagnosis::any_of(waiting, lacks_origin)) return std::nullopt;
-    auto const earlier =
-        diagnosis::Estate::create(std::move(servers), std::move(waiting), aliases, estate.now());
+    auto const earlier = diagnosis::Estate::create(std::move(servers), std::move(waiting), aliases,
+                                                   estate.now(), estate.profile());
     return earlier ? std::optional(*earlier) : std::nullopt;
 }
 
@@ -71,7 +71,8 @@ std::string imported_origin(diagnosis::Estate const& estate, std::string const& 
 }
 
 Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagnosis::Alias> const& aliases,
-                                      UtcTime now, std::set<std::string> const& live_servers) {
+                                      UtcTime now, std::set<std::string> const& live_servers,
+                                      Profile const& profile) {
     std::vector<diagnosis::Server> servers;
     std::unordered_map<std::string, diagnosis::ServerId> ids;
     for (auto& one : import.instances) {
@@ -120,7 +121,7 @@ Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagno
     auto const current = preview.scripts.empty() ? std::vector<diagnosis::Server>() : servers;
     auto const before = with_instances(current, preview.baseline);
     auto estate = diagnosis::Estate::create(std::move(servers), std::move(conversations), resolved,
-                                            import.scenario_time.value_or(now));
+                                            import.scenario_time.value_or(now), profile);
     if (!estate || before.empty()) return estate;
     auto const baseline = earlier_estate(*estate, before, resolved);
     if (!baseline) return estate;

@@ -16,7 +16,8 @@ formats::ImportOptions with_aliases(formats::ImportOptions options,
 
 /// Fails if an alias is malformed or names no server. The import's `scenario_time` overrides `now`.
 Expected<diagnosis::Estate> estate_of(formats::Import import, std::vector<diagnosis::Alias> const& aliases,
-                                      UtcTime now, std::set<std::string> const& live_servers = {});
+                                      UtcTime now, std::set<std::string> const& live_servers = {},
+                                      Profile const& profile = {});
 
 /// A single export is imported as `(local)`. Replaces the name that it reports by that one, in
 /// `[SERVER/]DATABASE`.

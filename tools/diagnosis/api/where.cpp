@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "api/options.hpp"
+#include "conformance/verdicts/profile.hpp"
 #include "diagnosis/api/diagnosis_json.hpp"
 #include "diagnosis/api/hop_decision.hpp"
 #include "diagnosis/api/imported_estate.hpp"
@@ -37,6 +38,7 @@ struct WhereOptions {
     formats::ImportOptions import;
     std::vector<diagnosis::Alias> aliases;
     diagnosis::Question question;
+    Profile profile;
     bool is_distinct = false;
     std::optional<picture::Format> map;
     std::optional<std::size_t> map_group;
@@ -69,15 +71,21 @@ diagnosis::Question read_question(ObjectReader& reader) {
     return question;
 }
 
+Profile read_readings(ObjectReader& reader) {
+    auto const chosen = reader.made("readings", reader.find("readings"), conformance::read_profile_answers);
+    return chosen ? conformance::profile_of(chosen->answers) : Profile();
+}
+
 Expected<WhereOptions> read_where_options(std::string_view text) {
     auto const value = parse_options(text);
     if (!value) return tl::unexpected(value.error());
     ObjectReader reader(*value, {"now", "database", "variables", "lenient", "database_for", "aliases", "to",
                                  "from", "from_service", "identifier", "sent_by", "after_fixes", "distinct",
-                                 "map", "map_group", "decision"});
+                                 "map", "map_group", "decision", "readings"});
     WhereOptions options{read_diagnosis_options(reader),
                          read_aliases(reader),
                          read_question(reader),
+                         read_readings(reader),
                          reader.flag("distinct", false),
                          reader.made("map", reader.find("map"), read_picture_format),
                          reader.made("map_group", reader.find("map_group"), read_index),
@@ -163,6 +171,7 @@ Expected<OrderedJson> write_where(diagnosis::Diagnosis found, WhereOptions const
         std::iota(found.order.begin(), found.order.end(), std::size_t{0});
     }
     auto value = write_diagnosis(found);
+    value["now"] = found.estate.now().text();
     value["servers"] = write_servers(found.estate);
     value["unknown_hosts"] = write_unknown_hosts(found);
     if (options.map) value["map"] = picture::render(picture::map_of(found, options.map_group), *options.map);
@@ -182,7 +191,7 @@ Expected<std::string> where(Input const& input, std::string_view options) {
     auto import = import_input(input, with_aliases(read->import, read->aliases));
     if (!import) return tl::unexpected(std::move(import.error()));
     auto const inventory = write_inventory(*import);
-    return estate_of(std::move(*import), read->aliases, read->import.now)
+    return estate_of(std::move(*import), read->aliases, read->import.now, {}, read->profile)
         .and_then([&](diagnosis::Estate const& estate) {
             auto question = read->question;
             if (question.message && question.message->origin_database)

@@ -173,9 +173,34 @@ TEST_F(WhereInFiles, GivesTheNameThatASingleExportReports) {
     EXPECT_EQ(result()["servers"][0], Json({{"name", "(local)"}, {"connection_name", "DEPOT"}}));
 }
 
+TEST_F(WhereInFiles, TakesNoHostFromANameThatIsOnlyALabel) {
+    add_server("depot", "Stock");
+    for (auto const* label : {"my sales server", "my sales server, the old one", "my(sales)"}) {
+        add_server(label, "Orders", route_sql("Stock", "depot") + dialog_sql("Orders", "Stock"));
+        Json const found = result();
+        EXPECT_EQ(found["servers"][1]["connection_name"], "") << label;
+        EXPECT_EQ(found["answers"][0]["diagnostics"][0]["fix"]["grade"], "needs-a-value") << label;
+        EXPECT_THAT(found.dump(), Not(HasSubstr("TCP://my"))) << label;
+        remove_last_file();
+    }
+}
+
+TEST_F(WhereInFiles, DiagnosesUnderTheChosenReadings) {
+    add_server(
+        "hub", "Orders",
+        route_sql("SQL/ServiceBroker/BrokerConfiguration", "directory") + dialog_sql("Orders", "Orders"));
+    EXPECT_EQ(result()["answers"][0]["verdict"], "blocked");
+    Json const answer =
+        result(R"({"readings": {"dynamic-routing-order": "when-nothing-matches"}})")["answers"][0];
+    EXPECT_EQ(answer["verdict"], "arrives");
+    EXPECT_EQ(answer["permitted"][0]["outcome"], "deliver");
+    EXPECT_EQ(answer["contested"][0]["readings"], Json({{"dynamic-routing-order", "before-last-resort"}}));
+}
+
 TEST_F(WhereInFiles, RejectsInvalidOptions) {
     add_sender();
     EXPECT_EQ(error_location(R"({"map": "png"})"), "/map");
+    EXPECT_THAT(error_location(R"({"readings": {"only-route": "maybe"}})"), testing::StartsWith("/readings"));
     EXPECT_EQ(error_location(R"({"map": "svg", "map_group": 1})"), "/map_group");
     EXPECT_EQ(error_location(R"({"decision": {"answer": 0, "hop": 1}})"), "/decision");
     EXPECT_EQ(error_location(R"({"aliases": [{"host": "a"}]})"), "/aliases/0");
@@ -186,6 +211,7 @@ TEST(WhereInAScenario, UsesItsTimeUnlessOneIsGiven) {
         "message": {"origin_database": "msdb", "to_service_name": "S"},
         "instance": {"databases": [{"name": "msdb", "routes": [
             {"name": "R", "address": "TCP://a:4022", "lifetime": "2021-01-01T00:00:00Z"}]}]}})"}};
+    EXPECT_EQ(Json::parse(where(input, "{}").value())["now"], "2020-01-01T00:00:00Z");
     EXPECT_THAT(where(input, "{}").value(), Not(HasSubstr("route-expired")));
     EXPECT_THAT(where(input, R"({"now": "2022-01-01T00:00:00Z"})").value(), HasSubstr("route-expired"));
 }

@@ -306,8 +306,8 @@ private:
         if (symptom == Symptom::none || symptom == Symptom::unknown || symptom == Symptom::backlog) return;
         auto const trip = round_trip(estate_, one);
         if (has_cause && is_explained_by(symptom, trip)) return;
-        auto const outcomes =
-            first_outcomes(*Scenario::create(estate_.targets(one.server), one.message, estate_.now()));
+        auto const outcomes = first_outcomes(
+            *Scenario::create(estate_.targets(one.server), one.message, estate_.now()), estate_.profile());
         if (!outcomes) return;
         auto const status =
             check_status({estate_, one, trip, *outcomes, problems, status_predates_script(estate_, one)});

@@ -268,7 +268,7 @@ struct Estate::Node {
 };
 
 Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Conversation> conversations,
-                                std::vector<Alias> const& aliases, UtcTime now) {
+                                std::vector<Alias> const& aliases, UtcTime now, Profile const& profile) {
     auto hosts = HostNames::create(servers, aliases);
     if (!hosts) return tl::unexpected(std::move(hosts.error()));
     auto index = std::make_shared<EstateIndex>();
@@ -280,7 +280,7 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
     index_conversations(std::move(conversations), *index);
     add_sending_services(servers, *index);
 
-    Estate estate(now);
+    Estate estate(now, profile);
     auto const nodes = std::make_shared<Nodes>();
     estate.nodes_ = nodes;
     for (ServerId id = 0; id < servers.size(); ++id) {
@@ -354,7 +354,10 @@ bool Estate::has_route_named(Site const& table, std::string_view name) const {
     return (*nodes_)[table.server]->route_names.contains(route_name_key(table.database, name));
 }
 
-bool Estate::is_live(Route const& route) const { return !route.lifetime || !Expiry{now_}.removes(route); }
+bool Estate::is_live(Route const& route) const {
+    auto const instant = static_cast<ExpiryInstant>(profile_.preferred(Reading::expiry_instant));
+    return !Expiry{now_, std::nullopt, instant}.removes(route);
+}
 
 std::vector<std::size_t> const& conversations_like(Estate const& estate, Conversation const& one) {
     return values_of(estate.index().conversations_from, origin_and_service(one));

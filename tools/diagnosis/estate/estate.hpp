@@ -21,6 +21,7 @@
 #include "model/error.hpp"
 #include "model/message.hpp"
 #include "model/utc_time.hpp"
+#include "oracle/profile.hpp"
 
 namespace ssbroute::diagnosis {
 
@@ -103,7 +104,8 @@ class Estate {
 public:
     /// The origin of each conversation must be a database of its server. Fails on a bad alias.
     static Expected<Estate> create(std::vector<Server> servers, std::vector<Conversation> conversations,
-                                   std::vector<Alias> const& aliases, UtcTime now);
+                                   std::vector<Alias> const& aliases, UtcTime now,
+                                   Profile const& profile = {});
 
     /// A copy in which some servers have other routes or settings.
     [[nodiscard]] Estate with(std::map<ServerId, Server> changed) const;
@@ -118,6 +120,8 @@ public:
 
     [[nodiscard]] std::size_t size() const { return nodes_->size(); }
     [[nodiscard]] UtcTime now() const { return now_; }
+    /// The readings under which messages are routed.
+    [[nodiscard]] Profile const& profile() const { return profile_; }
     [[nodiscard]] EstateIndex const& index() const { return *index_; }
     [[nodiscard]] Identifiers const& identifiers() const { return index_->identifiers; }
     /// The names of all services, and those that routes mention.
@@ -142,9 +146,10 @@ public:
 
 private:
     struct Node;
-    explicit Estate(UtcTime now) : now_(now) {}
+    Estate(UtcTime now, Profile const& profile) : now_(now), profile_(profile) {}
 
     UtcTime now_;
+    Profile profile_;
     using Nodes = std::vector<std::shared_ptr<Node const>>;
     std::shared_ptr<Nodes const> nodes_;
     std::shared_ptr<EstateIndex const> index_;

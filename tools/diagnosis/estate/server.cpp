@@ -19,6 +19,11 @@ Facts const& facts_named(ByName<Facts> const& all, std::string_view name) {
     return found == all.end() ? unknown : found->second;
 }
 
+// A name such as `my sales server` or `sales(old)` has no host.
+bool is_description(std::string_view name) {
+    return name.find_first_of(" \t(", 1) < name.find_first_of("\\,");
+}
+
 }  // namespace
 
 DatabaseFacts const& Server::facts(std::string_view database) const {
@@ -104,13 +109,13 @@ bool Server::is_merged_name(std::string_view host) const {
 //
 // For a script that connects to `sql01,14330`, they are `sql01`, `sql01,14330` and nothing.
 std::string Server::host() const {
-    auto label = host_and_port(name).host;
+    auto label = is_description(name) ? "" : host_and_port(name).host;
     if (is_loopback_host(label)) label.clear();
     auto hosts = background.facts.hosts;
     for (auto const& address : instance.addresses())
         if (background.facts.hosts.empty()) hosts.push_back(host_and_port(address.text()).host);
     for (auto const& one : hosts) {
-        if (is_loopback_host(one) || is_merged_name(one)) continue;
+        if (is_loopback_host(one) || is_merged_name(one) || is_description(one)) continue;
         if (!ascii::equal_without_case(first_label(one), first_label(label))) return one;
         if (one.size() > label.size()) label = one;
     }
@@ -119,10 +124,10 @@ std::string Server::host() const {
 
 // The user's name wins unless it may be only a label, or lacks the instance name that the server reports.
 std::string Server::connection_name() const {
-    if (is_live || name.find_first_of("\\,") != std::string::npos) return name;
+    if (is_live || (!is_description(name) && name.find_first_of("\\,") != std::string::npos)) return name;
     auto const& reported = background.facts.server_name;
     if (reported && reported->value.find('\\') != std::string::npos) return reported->value;
-    auto const given = host_and_port(name).host;
+    auto const given = is_description(name) ? "" : host_and_port(name).host;
     auto const computer = host();
     bool const is_address = given.find_first_of(".:") != std::string::npos && name.ends_with(given);
     if (is_address ||

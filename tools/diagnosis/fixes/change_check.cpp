@@ -307,7 +307,7 @@ void offer(Estate const& estate, Diagnostic& finding, sql::Fix fix) {
         return;
     }
     if (site.database == unnamed_database)
-        ask_for_value(fix, "The script has no USE. Name its database with --database.");
+        ask_for_value(fix, "The input does not name this database. Name it with --database.");
     else if (estate.size() > 1 && estate.server(site.server).connection_name().empty())
         ask_for_value(
             fix, "The input does not name this server. SELECT @@SERVERNAME gives the name for --instance.");

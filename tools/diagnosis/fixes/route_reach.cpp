@@ -157,7 +157,8 @@ std::vector<Route> matched_by_name(Estate const& estate, Site const& table, Serv
                                    std::optional<BrokerIdentifier> const& identifier) {
     auto const& database = estate.database(table);
     if (database.routes.named(service.text()).empty()) return {};
-    Router const router(estate.routing(table.server), database, database.routes, estate.now());
+    Router const router(estate.routing(table.server), database, database.routes, estate.now(),
+                        estate.profile());
     auto const routing = router.route(service, identifier);
     if (routing.matched_by > Rule::match_3) return {};
     return {routing.matched.begin(), routing.matched.end()};

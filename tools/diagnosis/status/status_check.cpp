@@ -115,7 +115,8 @@ StatusCheck check_status(WaitingMessage const& waiting) {
     auto const earlier = estate_at_export(waiting.estate, conversation);
     if (!earlier) return check_against_routes(waiting, row);
     auto const outcomes = first_outcomes(
-        *Scenario::create(earlier->targets(conversation.server), conversation.message, earlier->now()));
+        *Scenario::create(earlier->targets(conversation.server), conversation.message, earlier->now()),
+        earlier->profile());
     if (!outcomes) return check_against_routes(waiting, row);
     return check_against_routes({*earlier, conversation, round_trip(*earlier, conversation), *outcomes,
                                  waiting.problems, waiting.predates_fix},

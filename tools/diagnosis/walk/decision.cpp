@@ -79,13 +79,14 @@ std::string key_of(Decision const& decision) {
 
 }  // namespace
 
-Expected<std::vector<Decision>> permitted_decisions(Scenario const& scenario, Limits const& limits) {
+Expected<std::vector<Decision>> permitted_decisions(Scenario const& scenario, Limits const& limits,
+                                                    Profile const& profile) {
     RoutingProcess process(scenario);
     DecisionRecorder recorder(scenario.message());
     std::vector<Decision> decisions;
     std::set<std::string> seen;
     auto const explored =
-        explore_within(limits, process, {}, OtherReadings::left_out, recorder, [&](WayTaken const& way) {
+        explore_within(limits, process, profile, OtherReadings::left_out, recorder, [&](WayTaken const& way) {
             auto decision = recorder.finish(way.outcome);
             if (seen.insert(key_of(decision)).second) decisions.push_back(std::move(decision));
         });

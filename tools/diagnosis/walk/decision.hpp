@@ -8,6 +8,7 @@
 #include "model/outcome.hpp"
 #include "model/scenario.hpp"
 #include "oracle/limits.hpp"
+#include "oracle/profile.hpp"
 #include "routing/rule.hpp"
 
 namespace ssbroute::diagnosis {
@@ -44,6 +45,7 @@ struct Decision {
 
 /// Every permitted outcome, once for each route and identifier that lead to it.
 /// Fails if there are too many.
-Expected<std::vector<Decision>> permitted_decisions(Scenario const& scenario, Limits const& limits);
+Expected<std::vector<Decision>> permitted_decisions(Scenario const& scenario, Limits const& limits,
+                                                    Profile const& profile = {});
 
 }  // namespace ssbroute::diagnosis

@@ -19,24 +19,25 @@ private:
     TraceRecorder recorder_;
 };
 
-std::vector<TraceStep> brief_trace(RoutingProcess& process, Way const& way) {
+std::vector<TraceStep> brief_trace(RoutingProcess& process, Profile const& profile, Way const& way) {
     BriefTrace observer;
-    repeat(process, {}, OtherReadings::explored, way, observer);
+    repeat(process, profile, OtherReadings::explored, way, observer);
     return observer.steps();
 }
 
 }  // namespace
 
-Expected<std::vector<ExplainedOutcome>> first_outcomes(Scenario const& scenario, Limits const& limits,
-                                                       bool lists_expired_routes) {
+Expected<std::vector<ExplainedOutcome>> first_outcomes(Scenario const& scenario, Profile const& profile,
+                                                       Limits const& limits, bool lists_expired_routes) {
     RoutingProcess process(scenario);
-    auto found = answer_with_ways_within(limits, process);
+    auto found = answer_with_ways_within(limits, process, profile);
     if (!found) return tl::unexpected(std::move(found.error()));
     std::vector<ExplainedOutcome> outcomes;
     for (auto& one : *found) {
         Explanation explanation;
         if (one.readings.empty() && outcomes.size() < most_explained_outcomes) {
-            explanation.trace = lists_expired_routes ? trace(process, one) : brief_trace(process, one.way);
+            explanation.trace =
+                lists_expired_routes ? trace(process, one, profile) : brief_trace(process, profile, one.way);
             explanation.transmission_status = expected_status(scenario, one.outcome, explanation.trace);
         }
         outcomes.push_back({std::move(one.outcome), one.readings, std::move(explanation)});

@@ -104,8 +104,8 @@ private:
         auto const first = walk_.hops.size();
         auto const& instance = walk_.is_return() ? estate_.routing(server) : estate_.targets(server);
         auto const scenario = Scenario::create(instance, std::move(message), estate_.now());
-        auto decisions =
-            scenario.and_then([&](Scenario const& one) { return permitted_decisions(one, limits_); });
+        auto decisions = scenario.and_then(
+            [&](Scenario const& one) { return permitted_decisions(one, limits_, estate_.profile()); });
         if (decisions) {
             for (auto& decision : *decisions) follow({server, previous, std::move(decision)});
         } else {
