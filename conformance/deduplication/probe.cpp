@@ -40,13 +40,6 @@ Route const* route_taken(generation::ScenarioParts const& scenario, Response con
     return nullptr;
 }
 
-// The result for a reply that does not take one of the routes.
-std::optional<ShapeResult> unmeasured(Scenario const& scenario, OrFault<Response> const& response) {
-    auto judgement = assess(scenario, {}, response, Conventions::required).judgement;
-    if (judgement.verdict < Verdict::unsupported) return std::nullopt;
-    return ShapeResult{std::move(judgement), scenario, response};
-}
-
 std::string shares_text(Shape const& shape, std::size_t copied_count, std::size_t rival_count) {
     if (shape.layout == Layout::interleaved)
         return fmt::format("two routes with {} copies each got {} messages, and the other two routes got {}",
@@ -74,10 +67,17 @@ std::optional<ShapeResult> measure_shape(std::size_t index, Ask const& ask) {
         auto const contest = draw_contest(shape, side, dice);
         auto const scenario = contest.scenario.built();
         auto const json = formats::to_line(formats::write_scenario(scenario));
+        std::optional<Response> correct_set;
         for (std::size_t i = 0; i < requests_per_block; ++i) {
             auto const response = ask(scenario, json);
             auto const* route = response ? route_taken(contest.scenario, *response) : nullptr;
-            if (route == nullptr) return unmeasured(scenario, response);
+            if (route == nullptr) {
+                bool const is_judged = response && correct_set == *response;
+                if (auto failure = is_judged ? std::nullopt : unmeasured(scenario, response)) return failure;
+                correct_set = *response;
+                ++rival_count;
+                continue;
+            }
             if (!result) result = ShapeResult{{Verdict::conforms, ""}, scenario, response, true};
             auto const& copied = contest.copied_addresses;
             ++(std::find(copied.begin(), copied.end(), route->address) != copied.end() ? copied_count
@@ -86,10 +86,11 @@ std::optional<ShapeResult> measure_shape(std::size_t index, Ask const& ask) {
         // The remaining blocks cannot raise the share to the threshold.
         if (rival_count > max_failing_rival_count) break;
     }
+    if (!result) return std::nullopt;
     auto const shares = shares_text(shape, copied_count, rival_count);
-    result.value().judgement = rival_count > max_failing_rival_count
-                                   ? Judgement{Verdict::conforms, shares}
-                                   : Judgement{Verdict::violates, raised_share_text(shape, shares)};
+    result->judgement = rival_count > max_failing_rival_count
+                            ? Judgement{Verdict::conforms, shares}
+                            : Judgement{Verdict::violates, raised_share_text(shape, shares)};
     return result;
 }
 
@@ -110,6 +111,12 @@ std::vector<std::string> const& case_ids() {
 
 bool is_case(std::string_view case_id) {
     return std::find(case_ids().begin(), case_ids().end(), case_id) != case_ids().end();
+}
+
+std::optional<ShapeResult> unmeasured(Scenario const& scenario, OrFault<Response> const& response) {
+    auto judgement = assess(scenario, {}, response, Conventions::required).judgement;
+    if (judgement.verdict < Verdict::unsupported) return std::nullopt;
+    return ShapeResult{std::move(judgement), scenario, response};
 }
 
 std::optional<ShapeResult> measure(std::string_view case_id, Ask const& ask) {

@@ -33,8 +33,11 @@ struct ShapeResult {
     std::string warning = {};
 };
 
-/// Runs one of `case_ids()`. Returns nothing if the router answers with a correct set, which shows no shares.
-/// The case `picked-identifier` also runs the shape `two-identifiers`.
+/// The result for a reply that does not take one of the routes. Returns nothing for a correct set.
+std::optional<ShapeResult> unmeasured(Scenario const& scenario, OrFault<Response> const& response);
+
+/// Runs one of `case_ids()`. A correct set shows no shares, so it counts for the rival. Returns nothing if
+/// every reply is such a set. The case `picked-identifier` also runs the shape `two-identifiers`.
 std::optional<ShapeResult> measure(std::string_view case_id, Ask const& ask);
 
 }  // namespace ssbroute::conformance::deduplication

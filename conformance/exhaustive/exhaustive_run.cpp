@@ -10,6 +10,7 @@
 
 #include "conformance/generation/conventions.hpp"
 #include "conformance/runner/asking.hpp"
+#include "conformance/runner/isolation.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 #include "formats/json/scenario_json.hpp"
 
@@ -19,8 +20,9 @@ namespace {
 // Hands out scenarios to the jobs and tallies the answers. A question is an index into `numbers`.
 class ScopeQuestions {
 public:
-    ScopeQuestions(Scope const& scenarios, std::span<std::size_t const> numbers, RunOptions const& options)
-        : scope_(scenarios), numbers_(numbers), options_(options), verdicts_(numbers.size()) {}
+    ScopeQuestions(Scope const& scenarios, std::span<std::size_t const> numbers, RunOptions const& options,
+                   Stop const& stop)
+        : scope_(scenarios), numbers_(numbers), options_(options), stop_(stop), verdicts_(numbers.size()) {}
 
     std::optional<std::size_t> next() {
         std::lock_guard const lock(mutex_);
@@ -38,20 +40,22 @@ public:
         auto assessment = assess(parts.built(), options_.declared, answer, options_.conventions());
         auto const convention = options_.requires_optional ? "" : generation::convention_of(parts);
         bool const is_excused = !convention.empty();
-        assessment.judgement = excused(std::move(assessment.judgement), convention);
-        auto const verdict = assessment.judgement.verdict;
+        auto& judgement = assessment.judgement;
+        judgement = answer ? excused(std::move(judgement), convention)
+                           : excused_if_it_recurs(std::move(judgement), answer.error(), question(index),
+                                                  convention, options_, stop_);
+        auto const verdict = judgement.verdict;
         std::lock_guard const lock(mutex_);
-        if (!is_excused && verdict == Verdict::unsupported) has_unsupported_required_case_ = true;
-        auto const earlier = std::exchange(verdicts_[index], verdict);
+        auto const earlier = std::exchange(verdicts_[index], TalliedCase{verdict, !is_excused, Known::no,
+                                                                         answer || answer.error().was_asked});
         if (!earlier) ++done_;
-        if (!earlier && !is_excused && verdict == Verdict::contested) ++contested_required_cases_;
         if (assessment.evidence && !is_excused) {
             auto& first = evidence_.try_emplace(std::move(*assessment.evidence), index).first->second;
             first = std::min(first, index);
         }
         if (!is_failure(verdict)) return;
-        if (!earlier || !is_failure(*earlier)) ++failures_;
-        keep_example(index, std::move(assessment.judgement), answer ? "" : answer.error().error_tail);
+        if (!earlier || !is_failure(earlier->verdict)) ++failures_;
+        keep_example(index, std::move(judgement), answer ? "" : answer.error().error_tail);
     }
 
     [[nodiscard]] Progress progress() {
@@ -62,16 +66,16 @@ public:
     // Must be called after all jobs have ended.
     ExhaustiveResult result() {
         ExhaustiveResult totals;
-        totals.progress = progress();
-        totals.has_unsupported_required_case = has_unsupported_required_case_;
-        totals.contested_required_cases = contested_required_cases_;
-        for (auto const verdict : verdicts_)
-            if (verdict) ++totals.by_verdict[static_cast<std::size_t>(*verdict)];
+        totals.tally = Tally(options_.is_strict);
+        for (auto const& one : verdicts_)
+            if (one) totals.tally.add(*one);
+        if (done_ < numbers_.size()) totals.tally.end_early();
         for (auto const& [key, example] : examples_) totals.examples.push_back(example);
         std::vector<EvidenceOfCase> evidence;
         evidence.reserve(evidence_.size());
         for (auto const& [shown, index] : evidence_) evidence.push_back({scope_.id(numbers_[index]), shown});
         totals.profile = derive_profile(evidence);
+        totals.tally.require(totals.profile.is_consistent());
         return totals;
     }
 
@@ -96,16 +100,15 @@ private:
     Scope const& scope_;
     std::span<std::size_t const> numbers_;
     RunOptions const& options_;
+    Stop const& stop_;
     std::mutex mutex_;
-    std::vector<std::optional<Verdict>> verdicts_;
+    std::vector<std::optional<TalliedCase>> verdicts_;
     // Failures that some reading permits come last.
     std::map<std::pair<bool, std::size_t>, CaseReport> examples_;
     std::map<Evidence, std::size_t> evidence_;  // maps to the first question that produced it
     std::size_t next_ = 0;
     std::size_t done_ = 0;
     std::size_t failures_ = 0;
-    std::size_t contested_required_cases_ = 0;
-    bool has_unsupported_required_case_ = false;
 };
 
 }  // namespace
@@ -115,7 +118,7 @@ OrFault<ExhaustiveResult> run_exhaustively(Scope const& scenarios, std::span<std
                                            std::function<void(Progress const&)> const& watch) {
     auto const identity = Implementation(options.command, options.limits, stop).start();
     if (!identity) return tl::unexpected(identity.error());
-    ScopeQuestions questions(scenarios, numbers, options);
+    ScopeQuestions questions(scenarios, numbers, options, stop);
     run_jobs(questions, options, stop, watch);
     auto result = questions.result();
     result.implementation = identity->value_or(Identity{});

@@ -14,10 +14,7 @@ namespace ssbroute::conformance {
 
 struct ExhaustiveResult {
     Identity implementation;
-    Progress progress = {};
-    VerdictCounts by_verdict = {};
-    bool has_unsupported_required_case = false;
-    std::size_t contested_required_cases = 0;
+    Tally tally;
     /// The first few failures, in the order of the scope.
     std::vector<CaseReport> examples;
     ReadingProfile profile;

@@ -43,6 +43,7 @@ public:
           searched_(searched),
           shrinker_(options.command, options.limits, stop, options.subject),
           more_seeds_(options.seed) {
+        result_.tally = Tally(options.is_strict);
         if (options.time) deadline_ = Clock::now() + *options.time;
     }
 
@@ -66,9 +67,7 @@ public:
         // The assessment may have been cut short.
         if (!is_failure(judgement.verdict) && stop_.requested()) return;
         result_.asked = std::max(result_.asked, number + 1);
-        if (judgement.verdict == Verdict::unsupported) ++result_.unsupported;
-        if (judgement.verdict == Verdict::differs) ++result_.tolerated;
-        if (judgement.verdict == Verdict::contested) ++result_.contested;
+        result_.tally.add({judgement.verdict});
         if (evidence) note_evidence(number, std::move(*evidence));
         if (is_failure(judgement.verdict))
             disagree({std::move(drawn), std::move(judgement), answer ? "" : answer.error().error_tail});
@@ -80,6 +79,8 @@ public:
     FuzzResult result() && {
         report_pending();
         result_.profile = derive_profile(evidence_);
+        result_.tally.require(result_.profile.is_consistent());
+        if (result_.abandoned || stop_.requested()) result_.tally.end_early();
         return std::move(result_);
     }
 

@@ -12,6 +12,7 @@
 
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/verdicts/profile.hpp"
+#include "conformance/verdicts/tally.hpp"
 #include "conformance/verdicts/verdict.hpp"
 #include "formats/json/json_text.hpp"
 
@@ -26,6 +27,8 @@ struct FuzzOptions {
     delivery::Timing timing = {};
     /// Whether to draw optional scenarios too.
     bool with_optional = false;
+    /// An unsupported case fails the run.
+    bool is_strict = true;
     std::size_t cases = 10'000;
     /// The first case is that of the seed itself; the others have seeds drawn from it. Each is repeated with
     /// its own seed and one case.
@@ -49,9 +52,7 @@ struct Disagreement {
 struct FuzzResult {
     Identity implementation;
     std::size_t asked = 0;
-    std::size_t unsupported = 0;
-    std::size_t tolerated = 0;
-    std::size_t contested = 0;
+    Tally tally;
     /// Answers with the verdict of a failure, shown below or not.
     std::size_t wrong = 0;
     /// One for each verdict and set of rules: those that a scenario passes, or the one that a history breaks.

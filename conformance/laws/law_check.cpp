@@ -217,15 +217,6 @@ std::vector<ReadingProbe> reading_probes() {
 
 }  // namespace
 
-AskForReply asking(Implementation& implementation) {
-    return [&implementation](generation::ScenarioParts const& parts) -> Expected<Response> {
-        auto const response = implementation.ask(question_of(parts));
-        if (!response) return tl::unexpected(Error{"", "the implementation " + response.error().why});
-        if (!*response) return tl::unexpected(Error{"", "interrupted"});
-        return **response;
-    };
-}
-
 Expected<std::vector<Control>> failed_controls(AskForReply const& ask) {
     std::vector<Control> failed;
     for (auto& control : controls()) {

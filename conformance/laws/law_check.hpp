@@ -7,15 +7,12 @@
 #include <vector>
 
 #include "conformance/laws/laws.hpp"
-#include "conformance/protocol/implementation.hpp"
+#include "conformance/protocol/reply.hpp"
 #include "conformance/verdicts/tolerance.hpp"
 
 namespace ssbroute::conformance {
 
 using AskForReply = std::function<Expected<Response>(generation::ScenarioParts const&)>;
-
-/// Queries an implementation. A crash, timeout or protocol mistake is an Error.
-AskForReply asking(Implementation& implementation);
 
 /// A scenario that has the same single outcome under all readings.
 struct Control {

@@ -26,8 +26,9 @@ struct Fault {
     /// It wrote more than one answer to the question before: the fault is that question's, and this one was
     /// not answered.
     bool is_about_previous = false;
-    /// False once the implementation has been given up.
+    /// False if no process got the request, because none started or the implementation was abandoned.
     bool was_asked = true;
+    bool is_abandoned = false;
 };
 
 template <typename T>

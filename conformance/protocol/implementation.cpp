@@ -68,6 +68,7 @@ OrFault<std::optional<Identity>> Implementation::start_and_greet() {
         return tl::unexpected(fail(
             Lost::garbage, fmt::format("did not answer the handshake with {}, but {}",
                                        last_exchange_.expected_reply, mistake_in_line(greeting.error()))));
+    greeting->level = limits_.levels->of(command_, greeting->level);
     identity_ = std::move(*greeting);
     return identity_;
 }
@@ -90,9 +91,13 @@ OrFault<std::optional<Response>> Implementation::ask(std::string_view question, 
     if (given_up_after_)
         return tl::unexpected(Fault{.kind = given_up_after_->kind,
                                     .why = "was abandoned after it " + given_up_after_->why,
-                                    .was_asked = false});
+                                    .was_asked = false,
+                                    .is_abandoned = true});
     auto started = start();
-    if (!started) return tl::unexpected(std::move(started.error()));
+    if (!started) {
+        started.error().was_asked = false;
+        return tl::unexpected(std::move(started.error()));
+    }
     if (!*started) return std::nullopt;
 
     ++last_id_;

@@ -13,6 +13,7 @@
 
 #include "conformance/protocol/exit_log.hpp"
 #include "conformance/protocol/fault.hpp"
+#include "conformance/protocol/level.hpp"
 #include "conformance/protocol/process.hpp"
 #include "conformance/protocol/reply.hpp"
 #include "conformance/protocol/stop.hpp"
@@ -39,6 +40,8 @@ public:
         std::size_t faults_at_first = 20;
         /// Copies share this log, so that a whole run waits only once for a command that never exits.
         std::shared_ptr<ExitLog> exits = std::make_shared<ExitLog>();
+        /// Copies share these too, so that every process of a run is judged at the same level.
+        std::shared_ptr<FirstLevels> levels = std::make_shared<FirstLevels>();
     };
     enum class IdForm : std::uint8_t { integer, string };
 

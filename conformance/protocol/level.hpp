@@ -1,6 +1,9 @@
 // How much of a history an implementation reports.
 #pragma once
 
+#include <map>
+#include <mutex>
+#include <string>
 #include <string_view>
 
 #include "delivery/judge/judge.hpp"
@@ -24,5 +27,20 @@ inline Expected<Level> read_level(formats::Json const& value) {
         if (value == level_id(level)) return level;
     return tl::unexpected(Error{"", formats::expected_but_found("steps or deliveries", value)});
 }
+
+/// The level that the first process of each command declared. Thread-safe, because the jobs of a run share
+/// it.
+class FirstLevels {
+public:
+    /// Records `declared` if it is the first.
+    Level of(std::string const& command, Level declared) {
+        std::lock_guard const lock(mutex_);
+        return levels_.emplace(command, declared).first->second;
+    }
+
+private:
+    std::mutex mutex_;
+    std::map<std::string, Level> levels_;
+};
 
 }  // namespace ssbroute::conformance

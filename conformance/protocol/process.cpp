@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <thread>
 
+#include "conformance/protocol/time_zone.hpp"
+
 namespace ssbroute::conformance {
 namespace {
 
@@ -19,6 +21,7 @@ constexpr milliseconds termination_grace{500};
 }  // namespace
 
 Expected<Process> Process::start(std::string const& command) {
+    export_adapter_time_zone();
     return Child::start(command).map([](Child child) { return Process(std::move(child)); });
 }
 

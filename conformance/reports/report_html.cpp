@@ -24,15 +24,16 @@ namespace {
 
 std::string heading(Report const& report, Summary const& summary) {
     auto result = badge("bad", "failed");
-    if (passes(report, summary))
-        result = passes_untested(report, summary) ? badge("open", "nothing tested") : badge("good", "passed");
+    if (summary.tally.passes())
+        result =
+            summary.tally.has_tested_nothing() ? badge("open", "nothing tested") : badge("good", "passed");
     auto level = report.suite == Suite::timelines
                      ? fmt::format("<p>Level: {}</p>\n<p>Timing: {}</p>\n",
                                    level_in_words(report.implementation.level), timing_text(report.timing))
                      : "";
     if (auto const parameters = parameters_text(report); !parameters.empty())
         level += fmt::format("<p>Declared parameters: <code>{}</code></p>\n", escaped(parameters));
-    auto caveats = fails_untested(report) ? fmt::format("<p>{}</p>\n", untested_text) : "";
+    auto caveats = summary.tally.fails_untested() ? fmt::format("<p>{}</p>\n", untested_text) : "";
     for (auto const& one : pass_caveats(report, summary)) caveats += fmt::format("<p>{}</p>\n", escaped(one));
     return fmt::format("<h1>{} {} {}</h1>\n{}{}", escaped(report.implementation.name),
                        escaped(report.implementation.version), result, caveats, level);
@@ -55,10 +56,8 @@ std::string about(Report const& report) {
 std::string counts(Summary const& summary) {
     std::string text = "<p>";
     for (std::size_t i = 0; i < verdicts.size(); ++i)
-        if (summary.by_verdict[i] > 0)
-            text += badge(class_of(static_cast<Verdict>(i)),
-                          fmt::format("{} {}", summary.by_verdict[i], verdicts[i])) +
-                    "\n";
+        if (auto const count = summary.tally.count(static_cast<Verdict>(i)); count > 0)
+            text += badge(class_of(static_cast<Verdict>(i)), fmt::format("{} {}", count, verdicts[i])) + "\n";
     return text + "</p>\n";
 }
 

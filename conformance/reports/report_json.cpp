@@ -46,7 +46,8 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
     OrderedJson value = {{"position", one.position},   {"id", one.id},
                          {"title", one.title},         {"source", one.source},
                          {"verdict", id(one.verdict)}, {"explanation", printable(one.explanation)}};
-    if (one.known == Known::yes) value["known"] = true;
+    if (one.known != Known::no) value["known"] = true;
+    if (one.known == Known::newer_than_list) value["newer_than_list"] = true;
     if (is_failure(one.verdict) && one.some_reading_permits) value["some_reading_permits"] = true;
     if (one.is_only_inconsistent) value["only_inconsistent"] = true;
     if (one.needs_profile) value["needs_profile"] = true;
@@ -57,6 +58,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
     if (!one.error_tail.empty()) value["standard_error"] = printable(one.error_tail);
     if (!one.violated_rule.empty()) value["violated_rule"] = one.violated_rule;
     value["rules"] = one.rules;
+    if (!one.tested_rules.empty()) value["tested_rules"] = one.tested_rules;
     value[std::string(question_member(suite))] = one.question;
     value["permitted"] = one.permitted;
     value["contested"] = one.contested;
@@ -98,7 +100,7 @@ OrderedJson write_cause(Cause const& cause) {
 OrderedJson write_report(Report const& report, Summary const& summary) {
     OrderedJson value = {{"ssbroute_report", report_version},
                          {"about", id(report.suite)},
-                         {"passed", passes(report, summary)},
+                         {"passed", summary.tally.passes()},
                          {"implementation",
                           {{"name", printable(report.implementation.name)},
                            {"version", printable(report.implementation.version)}}},
@@ -121,7 +123,7 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
     if (report.is_strict) value["strict"] = true;
     if (report.requires_optional) value["requires_optional"] = true;
     for (std::size_t i = 0; i < verdicts.size(); ++i)
-        value["summary"][std::string(verdicts[i])] = summary.by_verdict[i];
+        value["summary"][std::string(verdicts[i])] = summary.tally.count(static_cast<Verdict>(i));
     value["likely_causes"] = OrderedJson::array();
     for (auto const& cause : summary.causes) value["likely_causes"].push_back(write_cause(cause));
     value["failing_rules"] = OrderedJson::array();
@@ -142,6 +144,8 @@ OrderedJson write_report(Report const& report, Summary const& summary) {
         value["checks"].push_back(
             {{"check", check.id}, {"held", check.held == Held::yes}, {"text", printable(check.text)}});
     value["known_failures"] = report.ratchet;
+    if (report.recorded_answers.fixed != 0)
+        value["recorded_answers"] = write_profile(report.recorded_answers);
     if (auto const warnings = all_warnings(report); !warnings.empty()) value["warnings"] = warnings;
     if (auto const caveats = run_caveats(report); !caveats.empty()) value["caveats"] = caveats;
     if (!report.notes.empty()) value["notes"] = report.notes;
@@ -270,7 +274,9 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                                 "optional",
                                 "transcribes",
                                 "departure",
-                                "needs_profile"});
+                                "needs_profile",
+                                "newer_than_list",
+                                "tested_rules"});
     CaseReport one{reader.made("position", reader.require("position"), read_count).value_or(0),
                    reader.required_text("id"),
                    reader.required_text("title"),
@@ -287,6 +293,10 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                    reader.flag("known", false) ? Known::yes : Known::no,
                    reader.made("seconds", reader.find("seconds"), read_seconds).value_or(0),
                    reader.flag("asked", true)};
+    if (reader.flag("newer_than_list", false)) one.known = Known::newer_than_list;
+    // Until 0.11.0, a list could name cases that were not asked.
+    if (!one.was_asked) one.known = Known::no;
+    one.tested_rules = reader.list("tested_rules", reader.find("tested_rules"), read_rule);
     one.some_reading_permits = reader.flag("some_reading_permits", false);
     one.is_only_inconsistent = reader.flag("only_inconsistent", false);
     one.needs_profile = reader.flag("needs_profile", false);
@@ -330,13 +340,14 @@ std::string json_report(Report const& report, Summary const& summary) {
 
 Expected<Report> read_report(Json const& value) {
     ObjectReader reader(
-        value, {"ssbroute_report", "about",           "passed",     "implementation",   "suite_version",
-                "platform",        "command",         "reproduce",  "repeat",           "shard",
-                "ending",          "selected",        "selection",  "strict",           "summary",
-                "likely_causes",   "failing_rules",   "rules",      "declared",         "profile",
-                "checks",          "known_failures",  "cases",      "timeline_profile", "level",
-                "tolerance",       "network_timeout", "parameters", "warnings",         "requires_optional",
-                "notes",           "caveats"});
+        value,
+        {"ssbroute_report", "about",           "passed",          "implementation",   "suite_version",
+         "platform",        "command",         "reproduce",       "repeat",           "shard",
+         "ending",          "selected",        "selection",       "strict",           "summary",
+         "likely_causes",   "failing_rules",   "rules",           "declared",         "profile",
+         "checks",          "known_failures",  "cases",           "timeline_profile", "level",
+         "tolerance",       "network_timeout", "parameters",      "warnings",         "requires_optional",
+         "notes",           "caveats",         "recorded_answers"});
     reader.made("ssbroute_report", reader.require("ssbroute_report"), read_report_version);
     Report report;
     report.suite = reader.made("about", reader.require("about"), read_suite).value_or(Suite::decisions);
@@ -367,6 +378,8 @@ Expected<Report> read_report(Json const& value) {
         reader.made("declared", reader.require("declared"), read_readings).value_or(PartialProfile{});
     report.checks = reader.list("checks", reader.require("checks"), read_check);
     report.ratchet = reader.list("known_failures", reader.require("known_failures"), formats::read_string);
+    report.recorded_answers = reader.made("recorded_answers", reader.find("recorded_answers"), read_readings)
+                                  .value_or(PartialProfile{});
     report.warnings = reader.list("warnings", reader.find("warnings"), formats::read_string);
     report.caveats = reader.list("caveats", reader.find("caveats"), formats::read_string);
     // Older reports have only the warnings.

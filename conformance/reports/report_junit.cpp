@@ -54,10 +54,10 @@ void add(pugi::xml_node suite, Report const& run, Summary const& summary, CaseRe
     if (fails(run, report))
         add_failure(one, element_of(report.verdict), type, report.explanation,
                     failure_details(summary, report, std::exchange(opening, "")));
-    else if (report.known == Known::yes || report.verdict == Verdict::unsupported ||
+    else if (report.known != Known::no || report.verdict == Verdict::unsupported ||
              report.verdict == Verdict::differs)
         set(one.append_child("skipped"), "message",
-            (report.known == Known::yes ? "known: " : "") + type + ": " + report.explanation);
+            (report.known != Known::no ? "known: " : "") + type + ": " + report.explanation);
     else if (report.verdict != Verdict::conforms)
         set_text(one.append_child("system-out"), type + ": " + report.explanation);
     if (!report.error_tail.empty()) set_text(one.append_child("system-err"), report.error_tail);
@@ -74,7 +74,7 @@ void add_checks(pugi::xml_node suite, Report const& report, Summary const& summa
             auto one = add_case(suite, "profile", std::string(reading.id));
             set_text(one.append_child("system-out"), text(reading, summary.profile.of(reading)));
         }
-    if (fails_untested(report))
+    if (summary.tally.fails_untested())
         add_failure(add_case(suite, "checks", "tested"), "failure", "check", untested_text);
     if (report.ending == Ending::interrupted)
         add_failure(add_case(suite, "checks", "complete"), "failure", "interrupted",

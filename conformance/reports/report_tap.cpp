@@ -44,7 +44,7 @@ std::string case_line(Report const& report, CaseReport const& one, std::size_t n
 
 std::string tap_report(Report const& report, Summary const& summary) {
     auto const listed = has_results(report) ? readings_of(report) : std::span<AnyReading const>();
-    bool const is_untested = fails_untested(report);
+    bool const is_untested = summary.tally.fails_untested();
     auto const count = report.checks.size() + report.cases.size() + listed.size() + report.ratchet.size() +
                        (is_untested ? 1 : 0);
     auto text = fmt::format("TAP version 13\n1..{}\n", count);

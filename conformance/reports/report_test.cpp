@@ -36,7 +36,7 @@ Report report_with(std::vector<CaseReport> cases) {
     return report;
 }
 
-bool passed(Report const& report) { return passes(report, summarize(report)); }
+bool passed(Report const& report) { return summarize(report).tally.passes(); }
 
 TEST(Report, PassesWithoutFailuresOnly) {
     auto const with = [](Verdict verdict) { return report_with({case_report(0, "a/b", verdict)}); };
@@ -59,22 +59,34 @@ TEST(Report, DoesNotPassWithoutCasesSoundChecksOrAnEnd) {
 TEST(Report, CountsByVerdictAndRule) {
     auto const summary = summarize(
         report_with({case_report(0, "a/b", Verdict::conforms), case_report(1, "a/c", Verdict::violates)}));
-    EXPECT_EQ(summary.count(Verdict::violates), 1U);
+    EXPECT_EQ(summary.tally.count(Verdict::violates), 1U);
     ASSERT_EQ(summary.by_rule.size(), 1U);
     EXPECT_EQ(summary.by_rule[0].rule, "SCOPE-2");
     EXPECT_EQ(summary.by_rule[0].cases, 2U);
     EXPECT_EQ(summary.by_rule[0].conform, 1U);
 }
 
-TEST(Report, RanksRulesByGoldenCasesBeforeDerivedOnes) {
+std::vector<std::string> ranking_of(std::vector<CaseReport> cases) {
+    std::vector<std::string> lines;
+    for (auto const& one : summarize(report_with(std::move(cases))).failing_rules)
+        lines.push_back(failures_text(one));
+    return lines;
+}
+
+TEST(Report, RanksRulesByGoldenCasesUnlessOnlyDerivedOnesFail) {
     std::vector cases = {case_report(0, "a/b", Verdict::violates),
                          case_report(1, "derived/a/c/x", Verdict::violates),
                          case_report(2, "derived/a/c/y", Verdict::violates)};
     cases[0].rules = {"EXPIRY-1"};
-    auto const ranked = summarize(report_with(cases)).failing_rules;
-    ASSERT_EQ(ranked.size(), 2U);
-    EXPECT_EQ(failures_text(ranked[0]), "EXPIRY-1: 1 of 1 case fails");
-    EXPECT_EQ(failures_text(ranked[1]), "SCOPE-2: 2 of 2 cases fail");
+    EXPECT_THAT(ranking_of(cases), ElementsAre("EXPIRY-1: 1 of 1 case fails"));
+    cases[0].verdict = Verdict::conforms;
+    EXPECT_THAT(ranking_of(cases), ElementsAre("SCOPE-2: 2 of 2 cases fail"));
+}
+
+TEST(Report, RanksARuleThatAGroupTestsAlthoughItDoesNotApply) {
+    std::vector cases = {case_report(0, "a/b", Verdict::violates), case_report(1, "c/d", Verdict::conforms)};
+    cases[0].tested_rules = {"EXPIRY-1", "SCOPE-2"};
+    EXPECT_THAT(ranking_of(cases), ElementsAre("EXPIRY-1: 1 of 1 case fails", "SCOPE-2: 1 of 2 cases fails"));
 }
 
 TEST(Report, FrequenciesCompareAddressesAsAddresses) {
@@ -105,6 +117,27 @@ TEST(Merge, JoinsShardsInTheOrderOfTheCorpus) {
     second.implementation.version = "3";
     EXPECT_FALSE(merge({first, second}));
     EXPECT_FALSE(merge({}));
+}
+
+TEST(Merge, FailsIfOnlyTheShardsTogetherContradictARecordedAnswer) {
+    Answers const first_reading = bit(Reading::expiry_instant);
+    Answers const second_reading = bit(Reading::only_route);
+    auto first = report_with({case_report(0, "a/0", Verdict::contested)});
+    auto second = report_with({case_report(1, "a/1", Verdict::conforms)});
+    first.shard = {1, 2};
+    second.shard = {2, 2};
+    first.cases[0].evidence = {{first_reading | second_reading, {first_reading, second_reading}}};
+    second.cases[0].evidence = {{second_reading, {0}}};
+    EXPECT_TRUE(passed(merge({first, second}).value()));
+    first.recorded_answers = second.recorded_answers = {first_reading, 0};
+    EXPECT_THAT(merge({first, second}).value().ratchet, ElementsAre(HasSubstr("expiry-instant=live")));
+}
+
+TEST(Merge, DoesNotExcuseAFaultOnAnOptionalCase) {
+    auto report =
+        report_with({case_report(0, "a/b", Verdict::conforms), case_report(1, "a/c", Verdict::crash)});
+    report.cases[1].convention = "invalid-route";
+    EXPECT_FALSE(passed(merge({report}).value()));
 }
 
 TEST(Merge, RefusesPartsThatWereChosenOtherwise) {
@@ -151,10 +184,14 @@ TEST(Report, UnsupportedCasesAreGroupedByReason) {
 TEST(JsonReport, IsReadBackAsItWas) {
     auto one = case_report(3, "a/b", Verdict::crash);
     one.error_tail = "tail";
-    one.known = Known::yes;
     one.was_asked = false;
+    one.tested_rules = {"LOOP-1"};
     one.evidence = {{static_cast<Answers>(bit(Reading::expiry_instant)), {0}}};
-    auto report = report_with({one});
+    auto report = report_with(
+        {one, case_report(4, "a/c", Verdict::violates), case_report(5, "a/d", Verdict::unsupported)});
+    report.cases[1].known = Known::yes;
+    report.cases[2].known = Known::newer_than_list;
+    report.recorded_answers = {bit(Reading::only_route), 0};
     report.shard = {2, 3};
     report.ending = Ending::interrupted;
     report.ratchet = {"line"};
@@ -164,6 +201,8 @@ TEST(JsonReport, IsReadBackAsItWas) {
         formats::parse_json(text).and_then([](formats::Json const& value) { return read_report(value); });
     ASSERT_TRUE(read) << read.error().where << read.error().message;
     EXPECT_EQ(json_report(*read, summarize(*read)), text);
+    EXPECT_EQ(read->cases[2].known, Known::newer_than_list);
+    EXPECT_EQ(read->recorded_answers, report.recorded_answers);
 }
 
 CaseReport timeline_report(Verdict verdict) {

@@ -40,10 +40,10 @@ std::vector<std::string> run_caveats(Report const& report) {
 }
 
 std::vector<std::string> pass_caveats(Report const& report, Summary const& summary) {
-    if (!passes(report, summary)) return {};
+    if (!summary.tally.passes()) return {};
     auto caveats = run_caveats(report);
     caveats.push_back(replacement_caveat(report));
-    caveats.push_back(contested_caveat(contested_answers(report)));
+    caveats.push_back(contested_caveat(summary.tally));
     std::erase(caveats, "");
     std::transform(caveats.begin(), caveats.end(), caveats.begin(), visible);
     return caveats;
@@ -51,7 +51,7 @@ std::vector<std::string> pass_caveats(Report const& report, Summary const& summa
 
 std::vector<std::string> ci_caveats(Report const& report, Summary const& summary) {
     auto caveats = pass_caveats(report, summary);
-    if (passes_untested(report, summary))
+    if (summary.tally.passes() && summary.tally.has_tested_nothing())
         caveats.emplace_back("This run passes with nothing tested: every case was skipped.");
     return caveats;
 }

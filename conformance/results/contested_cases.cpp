@@ -31,20 +31,12 @@ std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report c
     return groups;
 }
 
-ContestedAnswers contested_answers(Report const& report) {
-    ContestedAnswers found;
-    for (auto const& one : report.cases) {
-        if (one.verdict != Verdict::contested) continue;
-        ++(is_required(report, one) ? found.count : found.optional);
-    }
-    return found;
-}
-
-std::string contested_caveat(ContestedAnswers const& answers) {
-    if (answers.count == 0) return "";
-    auto text = "This pass depends on " + counted(answers.count, "contested answer");
-    if (answers.optional > 0)
-        text += fmt::format(" (not counting {})", counted(answers.optional, "optional case"));
+std::string contested_caveat(Tally const& tally) {
+    auto const required = tally.contested_required_cases();
+    if (required == 0) return "";
+    auto text = "This pass depends on " + counted(required, "contested answer");
+    if (auto const optional = tally.count(Verdict::contested) - required; optional > 0)
+        text += fmt::format(" (not counting {})", counted(optional, "optional case"));
     return text + ", whose readings the profile leaves open.";
 }
 

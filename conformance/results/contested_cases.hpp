@@ -1,7 +1,6 @@
 // The contested cases of a run: the readings that permit their replies, and what they mean for a pass.
 #pragma once
 
-#include <cstddef>
 #include <map>
 #include <string>
 #include <vector>
@@ -15,15 +14,7 @@ namespace ssbroute::conformance {
 std::map<Answers, std::vector<CaseReport const*>> contested_by_readings(Report const& report,
                                                                         ReadingProfile const& profile);
 
-/// The contested answers to the cases that can fail a run.
-struct ContestedAnswers {
-    std::size_t count = 0;
-    /// The contested answers to optional cases, which `count` leaves out.
-    std::size_t optional = 0;
-};
-ContestedAnswers contested_answers(Report const& report);
-
-/// The sentence that qualifies a pass with such answers. Empty if there are none.
-std::string contested_caveat(ContestedAnswers const& answers);
+/// The sentence that qualifies a pass with contested answers to required cases. Empty if there are none.
+std::string contested_caveat(Tally const& tally);
 
 }  // namespace ssbroute::conformance

@@ -12,32 +12,34 @@ CaseStatus status_of_case(CaseReport const& one) {
         status.has_error = status.has_error || kind == Verdict::error;
         status.has_fault = status.has_fault || kind >= Verdict::crash;
     }
+    status.was_asked = one.was_asked;
+    status.evidence = one.evidence;
     return status;
 }
 
-NamesExistingCase names_one_of(CaseIds const& existing) {
-    return [&existing](KnownFailure const& line) { return line.names_any(existing); };
+NamesMissingCase missing_from(CaseIds const& existing) {
+    return [&existing](KnownFailure const& line) { return line.is_missing_from(existing); };
 }
 
 }  // namespace
 
 RunStatus status_of(Report const& report) {
-    RunStatus run{report.suite, report.is_strict, report.requires_optional, report.is_partial};
+    RunStatus run{report.suite, report.is_strict, report.requires_optional, report.is_partial,
+                  report.declared};
     for (auto const& one : report.cases) run.cases.push_back(status_of_case(one));
     return run;
 }
 
 void apply(KnownFailures const& known, CaseIds const& existing, EditionOf const& edition, Report& report) {
-    auto const comparison = compare_with_list(status_of(report), known, names_one_of(existing), edition);
-    for (std::size_t i = 0; i < report.cases.size(); ++i)
-        if (comparison.is_known[i]) report.cases[i].known = Known::yes;
+    auto const comparison = compare_with_list(status_of(report), known, missing_from(existing), edition);
+    for (std::size_t i = 0; i < report.cases.size(); ++i) report.cases[i].known = comparison.known[i];
     report.ratchet.insert(report.ratchet.end(), comparison.changes.begin(), comparison.changes.end());
     report.notes.insert(report.notes.end(), comparison.notes.begin(), comparison.notes.end());
-    report.newer_than_known = comparison.newer_than_list;
+    report.recorded_answers = comparison.recorded_answers;
 }
 
 std::string updated(KnownFailures const& known, CaseIds const& existing, Report const& report) {
-    return updated_list(status_of(report), known, names_one_of(existing));
+    return updated_list(status_of(report), known, missing_from(existing));
 }
 
 }  // namespace ssbroute::conformance

@@ -75,8 +75,8 @@ TEST(KnownFailures, MustListAllUnsupportedCases) {
                 ElementsAre("k:1: narrow `unsupported a/*`: a/2 is answered now"));
     EXPECT_THAT(lines("a/*", Verdict::violates, Verdict::conforms),
                 ElementsAre("k: add `violates a/2`, or fix the failure"));
-    EXPECT_THAT(lines("c/*", Verdict::conforms, Verdict::conforms),
-                ElementsAre("k:1: remove `unsupported c/*`: there is no such case",
+    EXPECT_THAT(lines("a/x*", Verdict::conforms, Verdict::conforms),
+                ElementsAre("k:1: remove `unsupported a/x*`: there is no such case",
                             "k: add `unsupported a/1`, or fix the failure"));
 }
 
@@ -105,7 +105,7 @@ TEST(KnownFailures, AnUpdateLeavesTheSectionsOfOtherSuitesAlone) {
 }
 
 std::vector<std::string> applied_text(std::string const& text, Report& report) {
-    CaseIds existing;
+    CaseIds existing = {"a/b", "a/skipped"};
     for (auto const& one : report.cases) existing.insert(one.id);
     apply(parse_known_failures("k", text).value(), existing, test_edition, report);
     return report.ratchet;
@@ -118,7 +118,7 @@ TEST(KnownFailures, TolerateUnsupportedCasesOfALaterEdition) {
     EXPECT_THAT(applied_text("complete decisions\n", report),
                 ElementsAre("k: add `unsupported a/old`, or fix the failure",
                             "k: add `violates new/2`, or fix the failure"));
-    EXPECT_EQ(report.newer_than_known, 1U);
+    EXPECT_EQ(tally_of(report).newer_than_list(), 1U);
     EXPECT_THAT(applied_text("complete decisions edition 2\nunsupported a/old\nviolates new/2\n", current),
                 ElementsAre("k: add `unsupported new/1`, or fix the failure"));
 }
@@ -147,7 +147,7 @@ TEST(KnownFailures, AnUpdateRaisesTheEditionAndKeepsTheComment) {
         return updated(parse_known_failures("k", text).value(), {"new/1"}, report);
     };
     EXPECT_EQ(update("complete decisions  # ours\n"), header + "  # ours\nunsupported new/1\n");
-    EXPECT_EQ(update("complete decisions\r\n"), header + "\r\nunsupported new/1\n");
+    EXPECT_EQ(update("complete decisions\r\n"), header + "\r\nunsupported new/1\r\n");
     EXPECT_EQ(update("complete decisions edition 99\n"),
               "complete decisions edition 99\nunsupported new/1\n");
 }
@@ -217,7 +217,7 @@ TEST(KnownFailures, LetARunTestNothingOnlyIfTheyNameEveryRequiredCase) {
     auto const fails_with = [](char const* list) {
         auto report = report_with_errors({{"a/b", Verdict::unsupported}, {"a/c", Verdict::differs}});
         applied_text(list, report);
-        return fails_untested(report);
+        return tally_of(report).fails_untested();
     };
     EXPECT_TRUE(fails_with("unsupported a/b\n"));
     EXPECT_TRUE(fails_with("differs a/c\n"));
@@ -227,8 +227,106 @@ TEST(KnownFailures, LetARunTestNothingOnlyIfTheyNameEveryRequiredCase) {
 TEST(KnownFailures, DoNotLetARunOfOnlyNewerCasesTestNothing) {
     auto report = report_of_verdicts({{"new/1", Verdict::unsupported}});
     applied_text("complete decisions edition 1\n", report);
-    ASSERT_EQ(report.newer_than_known, 1U);
-    EXPECT_TRUE(fails_untested(report));
+    ASSERT_EQ(tally_of(report).newer_than_list(), 1U);
+    EXPECT_TRUE(tally_of(report).fails_untested());
+}
+
+TEST(KnownFailures, ExcuseNoCaseThatWasNotAsked) {
+    auto report =
+        report_of_verdicts({{"a/b", Verdict::conforms}, {"a/c", Verdict::crash}, {"a/d", Verdict::crash}});
+    report.cases[1].was_asked = report.cases[2].was_asked = false;
+    EXPECT_THAT(applied_text("crash a/c\n", report), IsEmpty());
+    EXPECT_EQ(tally_of(report).failures(), 2U);
+}
+
+TEST(KnownFailures, ApplyAPatternOnlyToItsSectionAndACaseAnywhere) {
+    auto const declined = report_of_verdicts({{"a/b", Verdict::unsupported}});
+    std::string const timelines = "complete timelines\nunsupported *\n";
+    EXPECT_THAT(changes_for(timelines, declined), ElementsAre(HasSubstr("add `unsupported a/b`")));
+    EXPECT_THAT(changes_for(timelines, report_of_verdicts({{"a/b", Verdict::conforms}})), IsEmpty());
+    EXPECT_THAT(changes_for(header + "\nunsupported *\n" + timelines, declined), IsEmpty());
+    EXPECT_THAT(changes_for(timelines + "unsupported a/b\n", declined), IsEmpty());
+    EXPECT_FALSE(parse_known_failures("k", timelines + "unsupported *\n"));
+}
+
+std::string updated_text(std::string const& text, Report const& report) {
+    CaseIds existing = {"a/skipped"};
+    for (auto const& one : report.cases) existing.insert(one.id);
+    return updated(parse_known_failures("k", text).value(), existing, report);
+}
+
+TEST(KnownFailures, KeepTheLinesOfCasesFromOtherFiles) {
+    auto const report = report_of_verdicts({{"a/b", Verdict::conforms}});
+    auto const list = header + "\nviolates mine/b\nunsupported ab/*\ncrash alone\n";
+    EXPECT_THAT(changes_for(list, report), IsEmpty());
+    EXPECT_EQ(updated_text(list + "violates a/gone\n", report), list);
+}
+
+TEST(KnownFailures, AnUpdateKeepsLineEndingsAndTheCommentOfAChangedLine) {
+    auto const report = report_of_verdicts({{"a/b", Verdict::crash}, {"a/c", Verdict::error}});
+    EXPECT_EQ(updated_text(header + "\r\nviolates a/b\t# why\r\n# last", report),
+              header + "\r\ncrash a/b\t# why\r\n# last\r\nerror a/c\r\n");
+}
+
+// A filtered run in which each case shows an answer to expiry-instant.
+Report report_of_answers(std::vector<std::pair<std::string, std::string>> const& answers) {
+    Answers const reading = bit(Reading::expiry_instant);
+    auto report = report_of_verdicts({});
+    report.is_partial = true;
+    for (auto const& [case_id, answer] : answers) {
+        auto& one = report.cases.emplace_back();
+        one.id = case_id;
+        one.verdict = answer == "live" ? Verdict::contested : Verdict::conforms;
+        one.evidence = {{reading, {answer == "live" ? reading : 0}}};
+    }
+    return report;
+}
+
+TEST(RecordedAnswers, FailARunThatShowsTheOtherAnswer) {
+    auto const list = updated_text("", report_of_answers({{"a/b", "expired"}}));
+    EXPECT_EQ(list, header + "\nreading expiry-instant=expired a/b\n");
+    auto changed = report_of_answers({{"a/c", "live"}});
+    EXPECT_THAT(
+        changes_for(list, changed),
+        ElementsAre("k:2: change `reading expiry-instant=expired a/b` to `reading expiry-instant=live a/c`"));
+    EXPECT_THAT(changes_for(list, report_of_verdicts({{"a/b", Verdict::conforms}})), IsEmpty());
+    EXPECT_THAT(changes_for(header + "\ncomplete timelines\nreading expiry-instant=expired\n", changed),
+                IsEmpty());
+    changed.declared = {bit(Reading::expiry_instant), bit(Reading::expiry_instant)};
+    EXPECT_THAT(changes_for(list, changed), IsEmpty());
+    EXPECT_EQ(updated_text(list, changed), list);
+}
+
+TEST(RecordedAnswers, AreReplacedIfTheirCaseWasRunOrIsGone) {
+    auto const report = report_of_answers({{"a/b", "live"}});
+    for (auto const* witness : {"", " a/b", " a/gone"})
+        EXPECT_EQ(updated_text(header + "\nreading expiry-instant=expired" + witness + " # why\n", report),
+                  header + "\nreading expiry-instant=live a/b # why\n");
+}
+
+TEST(RecordedAnswers, AreBothKeptForFiltersThatDisagree) {
+    auto const first = report_of_answers({{"a/skipped", "expired"}});
+    auto const second = report_of_answers({{"a/b", "live"}});
+    auto const list = updated_text(updated_text("", first), second);
+    EXPECT_THAT(changes_for(list, first), IsEmpty());
+    EXPECT_THAT(changes_for(list, second), IsEmpty());
+    EXPECT_THAT(changes_for(list, report_of_answers({{"a/b", "expired"}})),
+                ElementsAre(HasSubstr("k:3: remove `reading expiry-instant=live a/b`")));
+}
+
+TEST(RecordedAnswers, LetAFilterSelectOnlyTheListedMinority) {
+    for (auto const& [majority, minority] : {std::pair("expired", "live"), std::pair("live", "expired")}) {
+        auto const list = header + "\nviolates a/b\nreading expiry-instant=" + majority + " a/skipped\n";
+        auto report = report_of_answers({{"a/b", minority}});
+        EXPECT_THAT(applied_text(list, report), IsEmpty()) << majority;
+        EXPECT_EQ(report.cases[0].known, Known::yes) << "a merge overrules it";
+    }
+}
+
+TEST(RecordedAnswers, MustNameAReadingAndOneOfItsAnswers) {
+    for (auto const* line : {"reading", "reading expiry-instant", "reading expiry-instant=drop",
+                             "reading expiry=live", "reading expiry-instant=live a/b a/c"})
+        EXPECT_FALSE(parse_known_failures("k", line)) << line;
 }
 
 // After an edition is pinned, the first new case must also increase `current_edition`.

@@ -13,14 +13,10 @@ namespace {
 
 using Votes = std::map<Evidence, std::size_t>;
 
-bool supports(Evidence const& evidence, Answers profile) {
-    return std::binary_search(evidence.allowed.begin(), evidence.allowed.end(), profile & evidence.met);
-}
-
 std::size_t votes_for(Votes const& votes, Answers profile) {
     std::size_t sum = 0;
     for (auto const& [evidence, weight] : votes)
-        if (supports(evidence, profile)) sum += weight;
+        if (evidence.allows(profile)) sum += weight;
     return sum;
 }
 
@@ -45,7 +41,7 @@ Answers best_supported(Votes const& votes, PartialProfile const& declared) {
     for (;;) {
         auto const current = best;
         for (auto const& [evidence, weight] : votes) {
-            if (supports(evidence, current)) continue;
+            if (evidence.allows(current)) continue;
             for (auto const change : smallest_changes(evidence, current, declared.fixed)) {
                 auto const sum = votes_for(votes, current ^ change);
                 if (sum <= most) continue;
@@ -58,7 +54,7 @@ Answers best_supported(Votes const& votes, PartialProfile const& declared) {
 }
 
 void overrule(CaseReport& one, Answers profile, PartialProfile const& declared) {
-    auto const contradicts = [&](Evidence const& evidence) { return !supports(evidence, profile); };
+    auto const contradicts = [&](Evidence const& evidence) { return !evidence.allows(profile); };
     auto const first = std::find_if(one.evidence.begin(), one.evidence.end(), contradicts);
     if (first == one.evidence.end()) return;
     if (!is_failure(one.verdict)) {
@@ -73,7 +69,7 @@ void overrule(CaseReport& one, Answers profile, PartialProfile const& declared) 
         auto const own = permitted_answers(one);
         for (auto const& evidence : one.evidence)
             one.is_only_inconsistent |=
-                !own.empty() && contradicts(evidence) && supports(evidence, declared.answers);
+                !own.empty() && contradicts(evidence) && evidence.allows(declared.answers);
         if (one.is_only_inconsistent) one.explanation = "got " + text(std::span<Outcome const>(own));
         one.explanation += fmt::format("; this contradicts {}, which other answers show",
                                        text(PartialProfile::keeping(disputed, profile)));

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <charconv>
-#include <cmath>
 #include <fmt/format.h>
 #include <iterator>
 #include <map>
@@ -12,10 +11,10 @@
 
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/results/caveats.hpp"
+#include "conformance/results/failing_rules.hpp"
 #include "conformance/results/json_members.hpp"
 #include "conformance/results/likely_cause.hpp"
 #include "conformance/results/majority.hpp"
-#include "conformance/verdicts/run_status.hpp"
 #include "delivery/rules/rule_over_time.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "routing/rule.hpp"
@@ -73,6 +72,11 @@ std::string difference(Report const& a, Report const& b) {
     return "";
 }
 
+void append_distinct(std::vector<std::string>& all, std::vector<std::string> const& more) {
+    for (auto const& one : more)
+        if (std::find(all.begin(), all.end(), one) == all.end()) all.push_back(one);
+}
+
 // A check fails if it failed in any shard. It keeps the distinct texts of the shards with that result.
 std::vector<Check> merged_checks(std::vector<Check> const& checks) {
     std::vector<Check> merged;
@@ -98,11 +102,6 @@ std::vector<RuleScore> scores_of(Report const& report) {
                                         [&](RuleScore const& entry) { return entry.rule == rule; });
             ++score.cases;
             if (one.verdict == Verdict::conforms) ++score.conform;
-            bool const is_failing = fails_a_rule(report, one);
-            if (is_failing) ++score.failing;
-            if (is_derived(one.id)) continue;
-            ++score.original_cases;
-            if (is_failing) ++score.original_failing;
         }
     scores.erase(
         std::remove_if(scores.begin(), scores.end(), [](RuleScore const& score) { return score.cases == 0; }),
@@ -110,21 +109,22 @@ std::vector<RuleScore> scores_of(Report const& report) {
     return scores;
 }
 
-// A rule ranks high if it has most of the failures, and few other cases. Some golden cases have far more
-// derived cases than others, so those only break ties.
-std::vector<RuleScore> most_failing(std::vector<RuleScore> scores) {
-    constexpr std::size_t max_rules = 3;
-    auto const weight = [](std::size_t failing, std::size_t cases) {
-        return failing == 0 ? 0.0 : std::pow(failing, 2) / std::sqrt(cases);
-    };
-    auto const rank = [&](RuleScore const& one) {
-        return std::pair(weight(one.original_failing, one.original_cases), weight(one.failing, one.cases));
-    };
-    std::erase_if(scores, [](RuleScore const& one) { return one.failing == 0; });
-    std::stable_sort(scores.begin(), scores.end(),
-                     [&](RuleScore const& a, RuleScore const& b) { return rank(a) > rank(b); });
-    scores.resize(std::min(scores.size(), max_rules));
-    return scores;
+TalliedCase tallied(Report const& report, CaseReport const& one) {
+    return {one.verdict, is_required(report, one), one.known, one.was_asked};
+}
+
+// The shards together can show an answer that none of them shows alone.
+void check_recorded_answers(Report& merged) {
+    if (merged.recorded_answers.fixed == 0 || !merged.ratchet.empty()) return;
+    std::vector<EvidenceOfCase> evidence;
+    for (auto const& one : merged.cases)
+        if (is_required(merged, one) && !is_failure(one.verdict) && one.known == Known::no)
+            for (auto const& clue : one.evidence) evidence.push_back({one.id, clue});
+    auto const shown = derive_profile(evidence).followed({});
+    if (auto const changed = shown.conflicts_with(merged.recorded_answers); changed != 0)
+        merged.ratchet.push_back(fmt::format(
+            "the shards together show {}, but the list records otherwise; update it without --shard",
+            text(PartialProfile::keeping(changed, shown.answers))));
 }
 
 std::vector<UnsupportedReason> reasons_of(Report const& report) {
@@ -204,26 +204,33 @@ std::string Summary::rule_text(std::string_view rule) const {
     return text;
 }
 
+Tally tally_of(Report const& report) {
+    Tally tally(report.is_strict);
+    for (auto const& one : report.cases) tally.add(tallied(report, one));
+    for (auto const& check : report.checks) tally.require(check.held == Held::yes);
+    if (report.ending != Ending::complete) tally.end_early();
+    return tally;
+}
+
 Summary summarize(Report const& report) {
     Summary summary;
     std::vector<EvidenceOfCase> evidence;
     for (auto const& one : report.cases) {
-        auto const verdict = static_cast<std::size_t>(one.verdict);
-        ++summary.by_verdict[verdict];
-        if (fails(report, one)) ++summary.new_failures;
         if (!is_required(report, one)) continue;
         for (auto const& clue : one.evidence) evidence.push_back({one.id, clue});
     }
     summary.by_rule = scores_of(report);
-    summary.failing_rules = most_failing(summary.by_rule);
+    summary.failing_rules = failing_rules(report);
     summary.profile = derive_profile(evidence);
+    summary.tally = tally_of(report);
+    summary.tally.require(report.ratchet.empty() && summary.profile.is_consistent());
     summary.causes = likely_causes(report, summary.profile.followed(report.declared));
     if (report.suite == Suite::decisions) summary.smallest_failure = smallest_failure(report);
     summary.unsupported = reasons_of(report);
     return summary;
 }
 
-std::string failures_text(RuleScore const& score) {
+std::string failures_text(FailingRule const& score) {
     return fmt::format("{}: {} of {} {}", score.rule, score.failing, counted(score.cases, "case"),
                        inflected(score.failing, "fails", "fail"));
 }
@@ -243,7 +250,7 @@ bool is_required(Report const& report, CaseReport const& one) {
 
 void excuse_optional_failures(Report& report) {
     for (auto& one : report.cases) {
-        if (!is_failure(one.verdict) || is_required(report, one) || !one.was_asked) continue;
+        if (!is_failure(one.verdict) || is_fault(one.verdict) || is_required(report, one)) continue;
         auto judgement = excused({one.verdict, one.explanation}, one.convention);
         one.verdict = judgement.verdict;
         one.explanation = std::move(judgement.explanation);
@@ -251,8 +258,7 @@ void excuse_optional_failures(Report& report) {
 }
 
 bool fails(Report const& report, CaseReport const& one) {
-    return fails_unless_known(one.verdict, report.is_strict, is_required(report, one)) &&
-           one.known == Known::no;
+    return tallied(report, one).fails(report.is_strict);
 }
 
 bool fails_a_rule(Report const& report, CaseReport const& one) {
@@ -296,31 +302,6 @@ std::span<AnyReading const> readings_of(Report const& report) {
     if (report.suite == Suite::errors) return {};
     if (report.suite == Suite::timelines) return all_readings;
     return decision_readings;
-}
-
-bool passes(Report const& report, Summary const& summary) {
-    bool const is_sound = std::all_of(report.checks.begin(), report.checks.end(),
-                                      [](Check const& check) { return check.held == Held::yes; });
-    return report.ending == Ending::complete && is_sound && !fails_untested(report) &&
-           summary.new_failures == 0 && report.ratchet.empty() && summary.profile.is_consistent();
-}
-
-bool fails_untested(Report const& report) {
-    std::size_t known = 0;
-    bool has_unknown = false;
-    for (auto const& one : report.cases) {
-        if (one.verdict != Verdict::unsupported && one.verdict != Verdict::differs) return false;
-        if (one.known == Known::yes) ++known;
-        has_unknown = has_unknown || (one.known == Known::no && is_required(report, one));
-    }
-    // A case that is newer than the list is excused, but the list does not name it.
-    return report.ending == Ending::complete && (known == report.newer_than_known || has_unknown);
-}
-
-bool passes_untested(Report const& report, Summary const& summary) {
-    return passes(report, summary) &&
-           is_nothing_tested(report.cases.size(), summary.count(Verdict::unsupported),
-                             summary.count(Verdict::differs));
 }
 
 std::size_t times_asked(CaseReport const& report) {
@@ -380,11 +361,14 @@ Expected<Report> merge(std::vector<Report> shards) {
         std::move(one->checks.begin(), one->checks.end(), std::back_inserter(result.checks));
         std::move(one->cases.begin(), one->cases.end(), std::back_inserter(result.cases));
         std::move(one->ratchet.begin(), one->ratchet.end(), std::back_inserter(result.ratchet));
-        std::move(one->notes.begin(), one->notes.end(), std::back_inserter(result.notes));
+        // Shards that update a list can see different versions of it.
+        auto& recorded = result.recorded_answers;
+        recorded = PartialProfile::keeping(
+            recorded.fixed & one->recorded_answers.fixed & ~recorded.conflicts_with(one->recorded_answers),
+            recorded.answers);
+        append_distinct(result.notes, one->notes);
         for (auto& caveat : run_caveats(*one)) add_caveat(result, std::move(caveat));
-        for (auto& warning : all_warnings(*one))
-            if (std::find(result.warnings.begin(), result.warnings.end(), warning) == result.warnings.end())
-                result.warnings.push_back(std::move(warning));
+        append_distinct(result.warnings, all_warnings(*one));
     }
     for (std::size_t number = 1; number <= result.shard.of; ++number)
         if (!numbers.contains(number))
@@ -400,6 +384,7 @@ Expected<Report> merge(std::vector<Report> shards) {
         return one.known == Known::yes && one.verdict != Verdict::differs;
     });
     excuse_optional_failures(result);
+    if (shards.size() > 1) check_recorded_answers(result);
     return result;
 }
 

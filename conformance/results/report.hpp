@@ -1,7 +1,6 @@
 // What a run has found: the one value that every report is made from.
 #pragma once
 
-#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <map>
@@ -15,6 +14,7 @@
 #include "conformance/verdicts/evidence.hpp"
 #include "conformance/verdicts/profile.hpp"
 #include "conformance/verdicts/suite.hpp"
+#include "conformance/verdicts/tally.hpp"
 #include "conformance/verdicts/verdict.hpp"
 #include "formats/json/json_text.hpp"
 
@@ -31,9 +31,6 @@ struct AnswerSeen {
     std::size_t times;
     std::optional<WrongStep> wrong_step = std::nullopt;
 };
-
-/// Whether a case's failure was known before.
-enum class Known : std::uint8_t { no, yes };
 
 // NOLINTNEXTLINE(bugprone-exception-escape): an empty JSON value, which begins it, throws nothing.
 struct CaseReport {
@@ -55,7 +52,7 @@ struct CaseReport {
     Known known = Known::no;
     /// How long the answers took.
     double seconds = 0;
-    /// False if the implementation had been given up before; what it did then is the answer seen.
+    /// False if the implementation had been abandoned, or did not restart. The answer seen says why.
     bool was_asked = true;
     /// The id of the rule that a history breaks.
     std::string_view violated_rule = {};
@@ -71,6 +68,8 @@ struct CaseReport {
     bool is_only_inconsistent = false;
     /// Whether an answer to a user's case passes only because the profile replaces the listed outcomes.
     bool needs_profile = false;
+    /// The rules that the case's group tests, even if they do not apply to this case.
+    std::vector<std::string_view> tested_rules = {};
 };
 
 enum class Held : std::uint8_t { no, yes };
@@ -126,8 +125,8 @@ struct Report {
     std::vector<CaseReport> cases;
     /// Lines to change in the file of known failures.
     std::vector<std::string> ratchet;
-    /// The number of unsupported cases that count as known because they are newer than that file.
-    std::size_t newer_than_known = 0;
+    /// That file's answers to readings. A merge compares them with the answers of all shards.
+    PartialProfile recorded_answers;
     /// Whether a filter or shard left out cases that could contradict an answer.
     bool is_partial = false;
     /// Observations that do not fail the run.
@@ -155,17 +154,19 @@ std::vector<std::string_view> rule_ids();
 /// The id of a rule of decisions or over time, as long as the program lives; nothing: there is no such rule.
 std::optional<std::string_view> rule_id(std::string_view wanted);
 
-using VerdictCounts = std::array<std::size_t, verdicts.size()>;
-
 struct RuleScore {
     std::string_view rule;
     std::size_t cases = 0;
     std::size_t conform = 0;
-    /// The cases that fail the run with a wrong answer.
+};
+
+/// A rule in which failures concentrate. The counts leave out the derived cases, unless only those fail.
+struct FailingRule {
+    std::string_view rule;
+    /// The cases that exercise or test the rule.
+    std::size_t cases = 0;
+    /// Those that fail the run with a wrong answer.
     std::size_t failing = 0;
-    /// The same two counts without the derived cases.
-    std::size_t original_cases = 0;
-    std::size_t original_failing = 0;
 };
 
 /// A rule that the answers show to be broken.
@@ -205,16 +206,14 @@ struct UnsupportedReason {
 };
 
 struct Summary {
-    VerdictCounts by_verdict{};
+    Tally tally;
     /// Of the rules that a case passes, in the order of the specification.
     std::vector<RuleScore> by_rule;
     /// The rules in which the failures concentrate, which need not be their cause.
-    std::vector<RuleScore> failing_rules;
+    std::vector<FailingRule> failing_rules;
     /// Inferred from the required cases. The answer to an optional one may only reflect how a value is
     /// parsed.
     ReadingProfile profile;
-    /// Cases that fail the run.
-    std::size_t new_failures = 0;
     std::vector<Cause> causes;
     /// For decisions only.
     std::optional<SmallestFailure> smallest_failure;
@@ -229,15 +228,15 @@ struct Summary {
 
     /// Without Markdown. Empty if the caller added no texts.
     [[nodiscard]] std::string rule_text(std::string_view rule) const;
-    [[nodiscard]] std::size_t count(Verdict verdict) const {
-        return by_verdict[static_cast<std::size_t>(verdict)];
-    }
 };
+
+/// The tally of the cases and checks. That of a summary also covers the readings and the lines to change.
+Tally tally_of(Report const& report);
 
 Summary summarize(Report const& report);
 
 /// For example, "EXPIRY-1: 53 of 69 cases fail".
-std::string failures_text(RuleScore const& score);
+std::string failures_text(FailingRule const& score);
 
 /// The declared parameters as JSON on one line. Empty if there are none, or the run had no timelines.
 std::string parameters_text(Report const& report);
@@ -248,7 +247,8 @@ std::string timing_text(delivery::Timing timing);
 /// Whether the case can fail the run.
 bool is_required(Report const& report, CaseReport const& one);
 
-/// Gives the verdict `differs` to the failing cases that are not required.
+/// Gives the verdict `differs` to the wrong answers to cases that are not required. A fault needs more
+/// evidence (runner/isolation.hpp).
 void excuse_optional_failures(Report& report);
 
 /// Whether the case fails the run.
@@ -279,19 +279,7 @@ std::vector<CaseReport const*> informative_cases(Report const& report);
 /// The readings that the report's cases can show.
 std::span<AnyReading const> readings_of(Report const& report);
 
-/// Whether the run is a success: complete, honest, with tested or listed cases, without new failures and
-/// lines to change, and with one reading of each question.
-bool passes(Report const& report, Summary const& summary);
-
-/// Whether every case is unsupported or differs, which fails a run unless a list names them.
-constexpr bool is_nothing_tested(std::size_t cases, std::size_t unsupported, std::size_t differing) {
-    return unsupported + differing == cases;
-}
-/// Whether the run fails for that reason.
-bool fails_untested(Report const& report);
 inline constexpr auto untested_text = "nothing was tested: no case got an answer that conforms or fails";
-/// Whether it passes because a list names them.
-bool passes_untested(Report const& report, Summary const& summary);
 
 /// How often a permitted outcome or history came.
 enum class Frequency : std::uint8_t { never, sometimes, always };

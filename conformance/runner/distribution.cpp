@@ -97,18 +97,23 @@ void warn_of_fixed_picks(Report& report, Implementation& implementation) {
 
 void run_deduplication_cases(Report& report, std::span<std::string const> case_ids,
                              std::size_t first_position, RunOptions const& options, Stop const& stop) {
-    auto const was_asked = [](CaseReport const& one) { return one.was_asked; };
-    if (case_ids.empty() || !std::all_of(report.cases.begin(), report.cases.end(), was_asked)) return;
+    if (case_ids.empty()) return;
+    // After the implementation was abandoned, the run has failed, and its report is complete without these.
+    if (report.ending != Ending::complete) report.selected += case_ids.size();
+    if (!tally_of(report).is_finished()) return;
     report.selected += case_ids.size();
-    if (report.ending != Ending::complete) return;
     Implementation implementation(options.command, options.limits, stop);
-    auto const ask = [&](Scenario const& /*scenario*/, std::string const& json) {
+    std::optional<Scenario> last_asked;
+    auto const ask = [&](Scenario const& scenario, std::string const& json) {
+        last_asked = scenario;
         return implementation.ask(json).map(
             [](std::optional<Response> response) { return std::move(response).value_or(Unsupported{}); });
     };
     for (auto const& case_id : case_ids) {
         auto const begun = std::chrono::steady_clock::now();
-        auto const result = deduplication::measure(case_id, ask);
+        auto result = deduplication::measure(case_id, ask);
+        if (auto const fault = case_id == case_ids.back() ? implementation.end_and_check() : std::nullopt)
+            result = deduplication::unmeasured(last_asked.value(), tl::unexpected(*fault));
         if (stop.requested()) {
             report.ending = Ending::interrupted;
             return;

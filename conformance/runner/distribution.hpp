@@ -15,7 +15,7 @@ namespace ssbroute::conformance {
 void warn_of_fixed_picks(Report& report, Implementation& implementation);
 
 /// Runs these deduplication cases in a new process, and appends them to the report, from `first_position` on.
-/// A case that is answered with a correct set is left out, and so are all if the run has abandoned the
+/// A case that gets only correct sets is left out, and so are all if the run has abandoned the
 /// implementation.
 void run_deduplication_cases(Report& report, std::span<std::string const> case_ids,
                              std::size_t first_position, RunOptions const& options, Stop const& stop);

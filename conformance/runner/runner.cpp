@@ -12,6 +12,7 @@
 #include "conformance/results/majority.hpp"
 #include "conformance/runner/asking.hpp"
 #include "conformance/runner/distribution.hpp"
+#include "conformance/runner/isolation.hpp"
 #include "conformance/runner/recording.hpp"
 #include "conformance/runner/self_checks.hpp"
 #include "io/system/system.hpp"
@@ -79,7 +80,9 @@ private:
     }
     // With --repeat most answers are the same as the one before, which is judged already.
     [[nodiscard]] Judgement judge(Number number, OrFault<Response> const& what) {
-        if (!what) return asked(number).judge(what.error());
+        if (!what)
+            return excused_if_it_recurs(asked(number).judge(what.error()), what.error(), question(number),
+                                        asked(number).convention(), options_, stop_);
         if (number % options_.repeat != 0) {
             std::lock_guard const lock(mutex_);
             auto const& before = answers_[number - 1];
@@ -89,7 +92,8 @@ private:
     }
     [[nodiscard]] bool counts(Number number, Judgement const& judgement) const {
         return is_failure(judgement.verdict) &&
-               (options_.requires_optional || asked(number).convention().empty()) &&
+               (options_.requires_optional || asked(number).convention().empty() ||
+                is_fault(judgement.verdict)) &&
                !is_listed_as_known(options_, cases_[number / options_.repeat].id);
     }
 
@@ -129,6 +133,7 @@ Report empty_report(std::span<SelectedCase const> cases, RunOptions const& optio
     report.repeat = options.repeat;
     report.declared = options.declared;
     report.requires_optional = options.requires_optional;
+    report.is_strict = options.is_strict;
     report.selected = cases.size();
     return report;
 }

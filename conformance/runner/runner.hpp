@@ -31,6 +31,8 @@ struct RunOptions {
     std::map<std::string, Verdict, std::less<>> known;
     bool requires_optional = false;
     delivery::Timing timing = {};
+    /// An unsupported case fails the run, unless it is known.
+    bool is_strict = true;
 
     [[nodiscard]] Conventions conventions() const { return conventions_required_if(requires_optional); }
 };
@@ -53,6 +55,8 @@ CaseLabel label_of(Case const& one) {
     CaseLabel label{one.id};
     if constexpr (requires { one.rules; })
         for (auto const rule : one.rules) label.rules.push_back(id(rule));
+    if constexpr (requires { one.tested_rules; })
+        for (auto const rule : one.tested_rules) label.rules.push_back(id(rule));
     return label;
 }
 

@@ -91,6 +91,7 @@ std::optional<Evidence> DecisionCase::evidence(Response const& response) const {
 CaseReport DecisionCase::report() const {
     auto const golden = under(declared_, golden_);
     auto report = report_of(golden);
+    report.tested_rules = ids_of(golden.tested_rules);
     report.transcribes = golden.transcribes;
     report.departure = departure_from_passage(golden_, golden.permitted);
     report.question = golden.scenario_json;

@@ -1,4 +1,6 @@
 #include <chrono>
+#include <cstddef>
+#include <fmt/format.h>
 #include <ostream>
 #include <ssbroute/testing/core.hpp>
 #include <string>
@@ -11,7 +13,7 @@
 #include "conformance/verdicts/decision_verdict.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 #include "conformance/verdicts/profile.hpp"
-#include "conformance/verdicts/run_status.hpp"
+#include "conformance/verdicts/tally.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/outcome_words.hpp"
 
@@ -105,8 +107,27 @@ CaseVerdict testing_detail::run_random_scenario(Scenario const& scenario, TestSu
         return passing(Verdict::unsupported);
     auto const golden = generated_case(scenario);
     auto const judgement = judge_decision(golden, response, profile, conventions(options.optional));
-    if (!fails_unless_known(judgement.verdict, options.strict, true)) return passing(judgement.verdict);
+    if (!TalliedCase{judgement.verdict}.fails(options.strict)) return passing(judgement.verdict);
     return {"", std::string(id(judgement.verdict)), true, explanation_of(golden, judgement, options.profile)};
+}
+
+testing_detail::TestResult testing_detail::random_test_result(std::vector<std::string> const& verdict_ids) {
+    constexpr std::size_t max_scenarios_per_answer = 20;
+    Tally tally(false);
+    for (auto const& one : verdict_ids) tally.add({verdict_with_id(one).value()});
+    tally.require(tally.count(Verdict::conforms) >= tally.cases() / max_scenarios_per_answer);
+    auto result = counts_of(tally);
+    if (!tally.passes())
+        result.failure = fmt::format(
+            "Too little was tested: of {} random scenarios, the router declined {} and gave a tolerated "
+            "reply to "
+            "{}. It must answer at least 1 in {}.",
+            tally.cases(), result.declined, result.tolerated, max_scenarios_per_answer);
+    if (result.tolerated > 0)
+        result.notes.push_back(
+            fmt::format("tolerated exceptions and drops: {} (OptionalCases::included makes them failures)",
+                        result.tolerated));
+    return result;
 }
 
 }  // namespace ssbroute

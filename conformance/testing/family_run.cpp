@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <fmt/format.h>
+#include <memory>
 #include <ssbroute/testing/core.hpp>
 #include <string>
 #include <utility>
@@ -11,13 +12,19 @@
 
 #include "conformance/deduplication/probe.hpp"
 #include "conformance/derived/built_in_cases.hpp"
+#include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/edition.hpp"
 #include "conformance/testing/judging.hpp"
 #include "conformance/verdicts/decision_verdict.hpp"
 #include "conformance/verdicts/generated_case.hpp"
 #include "conformance/verdicts/ratchet.hpp"
 #include "conformance/verdicts/sampling_plan.hpp"
+#include "conformance/verdicts/tally.hpp"
 #include "text/phrases.hpp"
+
+struct ssbroute::testing_detail::TalliedCases {
+    std::vector<conformance::TalliedCase> all;
+};
 
 namespace ssbroute::in_process {
 namespace {
@@ -33,13 +40,13 @@ CaseIds decision_ids(bool with_derived) {
     return all;
 }
 
-bool names_built_in_case(KnownFailure const& line) {
+bool names_missing_case(KnownFailure const& line) {
     // A list can be shared with the other suites, whose cases are not in this library.
-    if (line.cases.starts_with("timelines/") || line.cases.starts_with("errors/")) return true;
+    if (line.cases.starts_with("derived/timelines/")) return false;
     static auto const golden = decision_ids(false);
-    if (line.names_any(golden)) return true;
+    if (!may_match_derived(line.cases) || line.names_any(golden)) return line.is_missing_from(golden);
     static auto const all = decision_ids(true);
-    return line.names_any(all);
+    return line.is_missing_from(all);
 }
 
 // The replies to the cases of one test.
@@ -138,49 +145,42 @@ private:
     std::string warning_;
 };
 
-// One bug usually fails many derived cases, so only the first failure is explained.
-std::string failure_text(FamilyRun const& run, ListComparison const& comparison) {
-    auto const& cases = run.status().cases;
-    std::string text;
-    std::size_t failed = 0;
-    for (std::size_t place = 0; place < cases.size(); ++place)
-        if (fails_unless_known(cases[place].verdict, run.status().is_strict, true) &&
-            !comparison.is_known[place] && ++failed == 1)
-            text = run.explain(place);
-    if (failed > 0) text += fmt::format("\nFailed cases in this test: {} of {}\n", failed, cases.size());
-    if (!comparison.changes.empty()) text += "Lines to change in the list of known failures:\n";
-    for (auto const& change : comparison.changes) text += fmt::format("  {}\n", change);
-    return text;
-}
-
 TestResult result_of(FamilyRun const& run, ListComparison const& comparison) {
-    auto const& cases = run.status().cases;
-    TestResult result{failure_text(run, comparison)};
+    auto const& status = run.status();
+    auto const& cases = status.cases;
+    auto tallied = std::make_shared<testing_detail::TalliedCases>();
+    Tally tally(status.is_strict);
+    std::string failure;
     for (std::size_t place = 0; place < cases.size(); ++place) {
-        bool const is_declined = cases[place].verdict == Verdict::unsupported;
-        if (is_declined) ++result.declined;
-        if (comparison.is_known[place] || !(is_declined || cases[place].is_tolerated()))
-            ++result.tested_or_listed;
-        if (cases[place].is_tolerated()) ++result.tolerated;
-        if (is_failure(cases[place].verdict) && comparison.is_known[place]) ++result.known;
+        tally.add(tallied->all.emplace_back(status.tallied(cases[place], comparison.known[place])));
+        // One bug usually fails many derived cases, so only the first failure is explained.
+        if (tally.failures() > 0 && failure.empty()) failure = run.explain(place);
     }
+    if (tally.failures() > 0)
+        failure += fmt::format("\nFailed cases in this test: {} of {}\n", tally.failures(), cases.size());
+    if (!comparison.changes.empty()) failure += "Lines to change in the list of known failures:\n";
+    for (auto const& change : comparison.changes) failure += fmt::format("  {}\n", change);
+
+    auto result = counts_of(tally);
+    result.failure = std::move(failure);
+    result.cases = std::move(tallied);
     if (auto const& golden = cases.front(); golden.verdict == Verdict::unsupported)
         result.skip_reason = fmt::format("The router declined {}", golden.id);
-    else if (is_failure(golden.verdict) && comparison.is_known.front())
+    else if (is_failure(golden.verdict) && comparison.known.front() == Known::yes)
         result.skip_reason = fmt::format("Known failure: {} {}", id(golden.verdict), golden.id);
     result.notes = comparison.notes;
     for (auto& note : run.notes()) result.notes.push_back(std::move(note));
-    if (comparison.newer_than_list > 0)
+    if (tally.newer_than_list() > 0)
         result.notes.push_back(
             fmt::format("{} newer than the list of known failures",
-                        counted(comparison.newer_than_list, "declined case is", "declined cases are")));
+                        counted(tally.newer_than_list(), "declined case is", "declined cases are")));
     return result;
 }
 
 TestResult run_cases(std::vector<std::string> const& ids, TestSubject const& subject) {
     if (subject.options.known_failures.empty()) {
         FamilyRun const run(ids, subject);
-        return result_of(run, {.is_known = std::vector<bool>(run.status().cases.size())});
+        return result_of(run, {.known = std::vector<Known>(run.status().cases.size())});
     }
     auto const known = read_known_failures(subject.options.known_failures);
     if (!known)
@@ -188,7 +188,7 @@ TestResult run_cases(std::vector<std::string> const& ids, TestSubject const& sub
                             known.error().message)};
     FamilyRun run(ids, subject);
     run.repeat_listed_cases(known->listed_verdicts());
-    return result_of(run, compare_with_list(run.status(), *known, names_built_in_case, edition_of));
+    return result_of(run, compare_with_list(run.status(), *known, names_missing_case, edition_of));
 }
 
 }  // namespace
@@ -202,7 +202,7 @@ std::vector<CaseVerdict> run_golden_case(std::string const& case_id, RouterUnder
     in_process::FamilyRun const run({case_id}, subject);
     std::vector<CaseVerdict> results;
     for (auto const& one : run.status().cases) {
-        bool const failed = conformance::fails_unless_known(one.verdict, true, true);
+        bool const failed = run.status().tallied(one).fails(true);
         results.push_back({std::string(one.id), std::string(id(one.verdict)), failed,
                            failed ? run.explain(results.size()) : ""});
     }
@@ -218,8 +218,21 @@ testing_detail::TestResult testing_detail::run_deduplication_test(TestSubject co
     auto result = in_process::run_cases(conformance::deduplication::case_ids(), subject);
     // The reason is about the first case, which does not stand for the others here.
     result.skip_reason.clear();
-    if (result.failure.empty() && result.tested_or_listed == 0) result.failure = nothing_tested;
+    if (result.failure.empty()) result.failure = suite_failure({result});
     return result;
+}
+
+std::string testing_detail::suite_failure(std::vector<TestResult> const& results) {
+    conformance::Tally tally(false);
+    for (auto const& result : results) {
+        if (!result.failure.empty()) return "";
+        for (auto const& one : result.cases->all) tally.add(one);
+    }
+    // A process may run a single test, which must not fail for tolerated replies or cases of a later edition.
+    bool const has_declined = tally.count(conformance::Verdict::unsupported) > tally.newer_than_list();
+    return has_declined && tally.fails_untested() ? "Nothing was tested, because the router declined the "
+                                                    "cases. To accept that, list them in known_failures."
+                                                  : "";
 }
 
 }  // namespace ssbroute

@@ -58,4 +58,10 @@ bool oracle_permits(Scenario const& scenario, Outcome const& outcome, Profile co
     return OutcomeJudge{profile, Conventions::required}.verdict(scenario, outcome).value().passed();
 }
 
+testing_detail::TestResult counts_of(Tally const& tally) {
+    return {.declined = static_cast<int>(tally.count(Verdict::unsupported)),
+            .tolerated = static_cast<int>(tally.count(Verdict::differs)),
+            .known = static_cast<int>(tally.known_failures())};
+}
+
 }  // namespace ssbroute::in_process

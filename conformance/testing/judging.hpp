@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "conformance/verdicts/outcome_verdict.hpp"
+#include "conformance/verdicts/tally.hpp"
 
 namespace ssbroute::in_process {
 
@@ -28,6 +29,9 @@ conformance::Response response_of(RouterUnderTest const& router, Scenario const&
 /// Whether the oracle lists the outcome. This is much faster than a verdict, which explores the other
 /// readings.
 bool oracle_permits(Scenario const& scenario, Outcome const& outcome, Profile const& profile);
+
+/// A result with only the counts that a test reports.
+testing_detail::TestResult counts_of(conformance::Tally const& tally);
 
 using conformance::explanation_of;
 

@@ -85,6 +85,15 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     run -2 conform --deduplication --impl "$router" --timelines
 }
 
+@test "one set does not hide a biased router, and a second reply to the last request fails" {
+    local shape=(--filter deduplication/catch-all)
+    run -1 conform "${shape[@]}" --impl "$(alternating 200 "$(balancing random rows)" "${SSBROUTE@Q} serve")"
+    shows '^violates deduplication/catch-all'
+    run -0 conform "${shape[@]}" --impl "$(alternating 2 "$(balancing random distinct)" "${SSBROUTE@Q} serve")"
+    run -1 conform "${shape[@]}" --impl "$(balancing first rows) | tee replies.jsonl; tail -n 1 replies.jsonl"
+    shows '^garbage deduplication/catch-all'
+}
+
 @test "a crash on the tables with two identifiers fails picked-identifier" {
     local one_identifier=(--filter deduplication/picked-identifier)
     run -0 conform "${one_identifier[@]}" --impl "tee requests.jsonl | $router"

@@ -53,7 +53,7 @@ has_opening() {
     for k in 1 2; do run -1 conform "${cases[@]}" --impl "$router --deviate expiry-ignored" --shard $k/2 --report json=$k.json; done
     run -1 "$SSBROUTE" report merge 1.json 2.json "${reports[@]}" --report html=r.html --report json=r.json
     failing=$(grep -c '^not ok' r.tap)
-    total=$("$SSBROUTE" cases "${cases[@]}" | grep -c '"rules":[^]]*"EXPIRY-1"')
+    total=$(comm -12 <(conform --list "${cases[@]}" | sort) <(conform --list --no-derived --filter EXPIRY-1 | sort) | wc -l)
     line="EXPIRY-1: $failing of $total cases fail"
     [ "$(grep -A1 '^Where the failures concentrate' <<<"$output" | tail -n 1)" = "    $line" ]
     [ "$(grep -lF "$line" r.xml r.tap r.html | wc -l)" -eq 3 ]

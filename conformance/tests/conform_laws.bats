@@ -62,6 +62,16 @@ load conform
     shows '--laws needs answers that list all permitted outcomes, but got \{"outcome"'
 }
 
+@test "a crash or an error after the handshake is a verdict, with its scenario" {
+    run -1 conform --laws --impl "sed -u 30q | ${SSBROUTE@Q} serve"
+    shows '^crash PAIR$'
+    shows '^    \{.*"to_service_name"'
+    shows '^0 laws passed, 14 failed$'
+    run -1 conform --laws --impl "$(always '{"error": "out of memory"}')"
+    shows '^error control case$'
+    run -2 conform --laws --impl false
+}
+
 @test "a constant answer fails the control cases" {
     run -1 conform --laws --impl "$(always '{"permitted": [{"outcome": "delay"}]}')"
     shows '^control case: expected deliver to Parts'

@@ -96,7 +96,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
 @test "one that cannot be started again is given up" {
     judged 1 "[ ! -e gone ] || { echo no licence >&2; exit 4; }; $misbehaving crash || touch gone" --report tap=r.tap
     shows ', 17 crash$'
-    shows '^crash 13 cases: the implementation was abandoned after it .*handshake: the process ended with status 4$'
+    shows '^crash 16 cases: the implementation was abandoned after it .*handshake: the process ended with status 4$'
     [ "$(grep -c '^not ok [0-9]* - examples/' r.tap)" -ge 17 ]
 }
 
@@ -163,11 +163,13 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     shows '^    expected reply: \{"id": "unknown-request", "error": '
 }
 
-@test "known failures do not excuse a failed check, and the last line names it" {
-    for option in --update-known --known; do
-        judged 1 "$misbehaving dies-of-unknown" "$option" known.txt
-        [[ ${lines[-1]} == 'failed; failed check: unknown-request; '*' known failures' ]]
-    done
+@test "a failed check changes no list and is not excused by one, and the last line names it" {
+    judged 1 "$misbehaving dies-of-unknown" --update-known known.txt
+    shows 'known.txt was not updated, because a check failed'
+    [ ! -e known.txt ]
+    judged 0 "$drops" --update-known known.txt
+    judged 1 "$misbehaving dies-of-unknown" --known known.txt
+    [[ ${lines[-1]} == 'failed; failed check: unknown-request; '*' known failures' ]]
 }
 
 @test "an implementation that turns string ids into numbers fails the run" {

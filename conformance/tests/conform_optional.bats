@@ -94,7 +94,7 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
 
 @test "--laws and --exhaustive require optional scenarios only with --optional" {
     run -0 conform --laws --timeout 60 --impl "$(other strict)"
-    run -2 conform --laws --optional --impl "$(other strict)"
+    run -1 conform --laws --optional --impl "$(other strict)"
     shows 'the catalog cannot hold this value'
     run -0 conform --exhaustive --every 1000 --impl "$(other strict)"
     run -1 conform --exhaustive --every 1000 --optional --impl "$(other strict)"

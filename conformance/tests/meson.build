@@ -21,6 +21,7 @@ conformance_command_tests = files(
     'conform_sources.bats',
     'conform_timelines.bats',
     'conform_tolerated.bats',
+    'conform_verdict.bats',
     'fuzz.bats',
     'fuzz_timelines.bats',
     'harness.bats',

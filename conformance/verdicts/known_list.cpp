@@ -5,6 +5,7 @@
 #include <iterator>
 #include <sstream>
 #include <string_view>
+#include <utility>
 
 #include "formats/json/own_formats.hpp"
 #include "io/files.hpp"
@@ -45,6 +46,15 @@ std::optional<SectionHeader> section_begun_by(std::vector<std::string> const& wo
     return std::nullopt;
 }
 
+// `reading ID=ANSWER`, optionally followed by a case.
+std::optional<PartialProfile> answer_recorded_by(std::vector<std::string> const& words) {
+    if (words.size() != 2 && words.size() != 3) return std::nullopt;
+    for (auto const& reading : all_readings)
+        for (auto const answers : {Answers{0}, reading.mask})
+            if (PartialProfile const answer{reading.mask, answers}; words[1] == text(answer)) return answer;
+    return std::nullopt;
+}
+
 }  // namespace
 
 bool KnownFailure::has_wildcards() const {
@@ -55,6 +65,14 @@ bool KnownFailure::names_any(CaseIds const& ids) const {
     if (!has_wildcards()) return ids.contains(cases);
     return std::any_of(ids.begin(), ids.end(),
                        [&](std::string const& one) { return matches_glob(cases, one); });
+}
+
+bool KnownFailure::is_missing_from(CaseIds const& ids) const {
+    auto const folder = cases.substr(0, cases.find('/'));
+    auto const sibling = ids.lower_bound(folder + '/');
+    bool const has_sibling =
+        ids.contains(folder) || (sibling != ids.end() && sibling->starts_with(folder + '/'));
+    return has_sibling && !names_any(ids);
 }
 
 std::size_t KnownFailures::edition(Suite suite) const {
@@ -72,6 +90,10 @@ std::string section_header(Suite suite, std::size_t edition) {
     return fmt::format("complete {} edition {}", section_name(suite), edition);
 }
 
+std::string reading_line(PartialProfile const& answer, std::string const& shown_by) {
+    return fmt::format("reading {}{}{}", text(answer), shown_by.empty() ? "" : " ", shown_by);
+}
+
 Expected<KnownFailures> read_known_failures(std::string const& path, formats::InvalidBytes invalid_bytes) {
     auto const sources = formats::read_sources({path}, formats::largest_document, invalid_bytes);
     if (!sources) return tl::unexpected(sources.error());
@@ -85,7 +107,8 @@ Expected<KnownFailures> read_known_failures(std::string const& path, formats::In
 
 Expected<KnownFailures> parse_known_failures(std::string const& path, std::string const& text) {
     KnownFailures known{path, {}};
-    std::map<std::string, std::size_t> listed;
+    // Each section has its own patterns.
+    std::map<std::pair<std::string, std::optional<Suite>>, std::size_t> listed;
     std::optional<Suite> section;
     std::istringstream lines(text);
     for (std::string line; std::getline(lines, line);) {
@@ -100,16 +123,29 @@ Expected<KnownFailures> parse_known_failures(std::string const& path, std::strin
             continue;
         }
         auto const place = fmt::format("{}:{}", path, number);
+        if (words[0] == "reading") {
+            auto const answer = answer_recorded_by(words);
+            if (!answer)
+                return tl::unexpected(
+                    Error{place, fmt::format("expected reading ID=ANSWER [CASE], found '{}'; "
+                                             "`ssbroute rules` lists the readings",
+                                             shortened(line))});
+            known.answers.push_back({number, *answer, words.size() == 3 ? words[2] : "", section});
+            continue;
+        }
         auto const verdict = verdict_with_id(words[0]);
         if (words.size() != 2 || !verdict || *verdict < Verdict::differs)
             return tl::unexpected(
-                Error{place, fmt::format("expected VERDICT CASE with a failing verdict or differs, "
-                                         "unsupported PATTERN, or complete SUITE [edition N]; found '{}'",
-                                         shortened(line))});
-        if (auto const [earlier, is_new] = listed.emplace(words[1], number); !is_new)
+                Error{place,
+                      fmt::format(
+                          "expected VERDICT CASE with a failing verdict or differs, "
+                          "unsupported PATTERN, reading ID=ANSWER, or complete SUITE [edition N]; found '{}'",
+                          shortened(line))});
+        auto const& failure = known.failures.emplace_back(KnownFailure{number, *verdict, words[1], section});
+        auto const scope = failure.has_wildcards() ? section : std::nullopt;
+        if (auto const [earlier, is_new] = listed.emplace(std::pair(words[1], scope), number); !is_new)
             return tl::unexpected(
                 Error{place, fmt::format("this case is already listed in line {}", earlier->second)});
-        known.failures.push_back({number, *verdict, words[1], section});
     }
     return known;
 }

@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "conformance/verdicts/readings.hpp"
 #include "conformance/verdicts/suite.hpp"
 #include "conformance/verdicts/verdict.hpp"
 #include "io/files.hpp"
@@ -24,12 +25,28 @@ struct KnownFailure {
     Verdict verdict;
     /// An id; of `unsupported` a glob for ids.
     std::string cases;
-    /// The suite of the last `complete` line above it. Only that suite can tell that the case no longer
-    /// exists.
+    /// The suite of the last `complete` line above it. A pattern applies only to that suite, and only that
+    /// suite can tell that a case no longer exists.
     std::optional<Suite> section = std::nullopt;
 
     [[nodiscard]] bool has_wildcards() const;
     [[nodiscard]] bool names_any(CaseIds const& ids) const;
+    /// Whether the line names none of these cases, although one has the same text before the first `/`. Other
+    /// lines are for cases that the run does not know.
+    [[nodiscard]] bool is_missing_from(CaseIds const& ids) const;
+};
+
+/// Whether a line names a case that no longer exists in any suite.
+using NamesMissingCase = std::function<bool(KnownFailure const&)>;
+
+/// A line `reading ID=ANSWER [CASE]`.
+struct RecordedAnswer {
+    std::size_t line;
+    /// Fixes one reading.
+    PartialProfile answer;
+    /// The case that showed the answer, if the line names it.
+    std::string shown_by;
+    std::optional<Suite> section = std::nullopt;
 };
 
 /// The verdict of each line, by its id or pattern.
@@ -43,6 +60,7 @@ struct KnownFailures {
     std::vector<std::string> lines = {};
     /// From `complete SUITE edition N`. Any other suite's entries were written for edition 1.
     std::map<Suite, std::size_t> editions = {};
+    std::vector<RecordedAnswer> answers = {};
 
     [[nodiscard]] std::size_t edition(Suite suite) const;
     [[nodiscard]] ListedVerdicts listed_verdicts() const;
@@ -50,6 +68,8 @@ struct KnownFailures {
 
 /// The line that begins a section: `complete SUITE edition N`.
 std::string section_header(Suite suite, std::size_t edition);
+
+std::string reading_line(PartialProfile const& answer, std::string const& shown_by);
 
 /// An Error's place is the file and the line.
 Expected<KnownFailures> parse_known_failures(std::string const& path, std::string const& text);

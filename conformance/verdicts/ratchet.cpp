@@ -4,18 +4,18 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <map>
+#include <optional>
 #include <string_view>
+#include <utility>
 
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/edition.hpp"
+#include "conformance/verdicts/recorded_answers.hpp"
 #include "text/phrases.hpp"
 #include "text/wildcard.hpp"
 
 namespace ssbroute::conformance {
 namespace {
-
-// Whether the implementation replied, and the reply was accepted or tolerated.
-bool is_accepted(Verdict verdict) { return !is_failure(verdict) && verdict != Verdict::unsupported; }
 
 bool is_wrong_outcome(Verdict verdict) {
     return verdict == Verdict::violates || verdict == Verdict::incomplete;
@@ -32,11 +32,14 @@ bool matches_line(CaseStatus const& one, Verdict listed) {
 // The lines of a list, indexed because both the lines and the cases can number thousands.
 class Entries {
 public:
-    void add(KnownFailure const& failure) {
-        if (failure.has_wildcards())
-            unsupported_patterns_.push_back(failure.cases);
-        else
-            verdicts_.emplace(failure.cases, failure.verdict);
+    Entries() = default;
+    Entries(std::vector<KnownFailure> const& failures, Suite suite) {
+        for (auto const& failure : failures) {
+            if (!failure.has_wildcards())
+                verdicts_.emplace(failure.cases, failure.verdict);
+            else if (failure.section.value_or(suite) == suite)
+                unsupported_patterns_.push_back(failure.cases);
+        }
     }
     void add(CaseStatus const& one) { verdicts_.emplace(one.id, one.verdict); }
 
@@ -45,6 +48,13 @@ public:
     // Whether a line gives the case's verdict, for the case or for the golden case that it was derived from.
     [[nodiscard]] bool cover(CaseStatus const& one) const {
         return list(one.id, one) || (is_derived(one.id) && list(original_of(one.id), one));
+    }
+
+    // The verdict of the case's line, or else of its original's.
+    [[nodiscard]] Verdict verdict_of(CaseStatus const& one) const {
+        auto found = verdicts_.find(one.id);
+        if (found == verdicts_.end()) found = verdicts_.find(original_of(one.id));
+        return found == verdicts_.end() ? Verdict::conforms : found->second;
     }
 
 private:
@@ -61,88 +71,152 @@ private:
     std::vector<std::string> unsupported_patterns_;
 };
 
+AnswerComparison compare_listed_answers(RunStatus const& run, KnownFailures const& known,
+                                        Entries const& entries, NamesMissingCase const& is_missing) {
+    return compare_answers(
+        run, known, [&](CaseStatus const& one) { return is_failure(entries.verdict_of(one)); }, is_missing);
+}
+
+// Whether answers in the part of the suite that was not run could turn the verdict into `violates`.
+bool may_be_overruled(RunStatus const& run, CaseStatus const& one, AnswerComparison const& answers) {
+    return run.is_partial && (one.verdict == Verdict::contested ||
+                              (one.verdict == Verdict::conforms && answers.conflicts_with(one)));
+}
+
+std::string case_line(CaseStatus const& one) { return fmt::format("{} {}", id(one.verdict), one.id); }
+
+struct LineChange {
+    std::string advice;
+    // The case, if the line needs its verdict. Otherwise the line is removed.
+    CaseStatus const* replacement = nullptr;
+};
+
 // Checks the existing lines of a list against a run.
 class LineChecker {
 public:
     // `is_described` selects the cases that the list must describe.
-    LineChecker(RunStatus const& run, NamesExistingCase const& exists, bool lists_tolerated,
-                std::function<bool(CaseStatus const&)> const& is_described)
-        : run_(run), exists_(exists), lists_tolerated_(lists_tolerated) {
+    LineChecker(RunStatus const& run, AnswerComparison const& answers, NamesMissingCase const& is_missing,
+                bool lists_tolerated, std::function<bool(CaseStatus const&)> const& is_described)
+        : run_(run), answers_(answers), is_missing_(is_missing), lists_tolerated_(lists_tolerated) {
         for (std::size_t i = 0; i < run.cases.size(); ++i)
-            if (is_described(run.cases[i])) places_.emplace(run.cases[i].id, i);
+            if (run.cases[i].was_asked && is_described(run.cases[i])) places_.emplace(run.cases[i].id, i);
     }
 
-    // The change that a line needs. Empty if it holds.
-    [[nodiscard]] std::string change_to(KnownFailure const& failure) const {
+    // Returns nullopt if the line holds.
+    [[nodiscard]] std::optional<LineChange> change_to(KnownFailure const& failure) const {
         auto const line = [&] { return fmt::format("`{} {}`", id(failure.verdict), failure.cases); };
-        if (failure.section.value_or(run_.suite) == run_.suite && !exists_(failure))
-            return fmt::format("remove {}: there is no such case", line());
-        if (failure.has_wildcards()) {
+        bool const is_for_suite = failure.section.value_or(run_.suite) == run_.suite;
+        if (is_for_suite && is_missing_(failure))
+            return LineChange{fmt::format("remove {}: there is no such case", line())};
+        if (is_for_suite && failure.has_wildcards()) {
             // What fails can be listed beside the pattern.
             for (auto const& one : run_.cases)
                 if (places_.contains(one.id) && one.verdict != failure.verdict && !needs_line(one) &&
                     matches_glob(failure.cases, one.id))
-                    return fmt::format("narrow {}: {} is answered now", line(), one.id);
-            return "";
+                    return LineChange{fmt::format("narrow {}: {} is answered now", line(), one.id)};
+            return std::nullopt;
         }
         auto const found = places_.find(failure.cases);
-        if (found == places_.end()) return "";
+        if (found == places_.end()) return std::nullopt;
         auto const& one = run_.cases[found->second];
-        if (matches_line(one, failure.verdict) || may_hold_in_another_run(one, failure.verdict)) return "";
-        return needs_line(one) ? fmt::format("change {} to `{} {}`", line(), id(one.verdict), one.id)
-                               : fmt::format("remove {}: the verdict is {} now", line(), id(one.verdict));
+        if (matches_line(one, failure.verdict) || may_hold_in_another_run(one, failure.verdict))
+            return std::nullopt;
+        if (needs_line(one))
+            return LineChange{fmt::format("change {} to `{}`", line(), case_line(one)), &one};
+        return LineChange{fmt::format("remove {}: the verdict is {} now", line(), id(one.verdict))};
     }
 
 private:
     [[nodiscard]] bool needs_line(CaseStatus const& one) const {
-        return fails_unless_known(one.verdict, run_.is_strict, true) ||
-               (lists_tolerated_ && one.is_tolerated());
+        return TalliedCase{one.verdict}.fails(run_.is_strict) || (lists_tolerated_ && one.is_tolerated());
     }
 
     [[nodiscard]] bool may_hold_in_another_run(CaseStatus const& one, Verdict listed) const {
         // A run with --optional needs the line.
         if (one.verdict == Verdict::differs) return is_failure(listed) && one.is_optional;
-        if (one.verdict != Verdict::contested) return false;
         // A run without --optional can tolerate the reply.
-        if (listed == Verdict::differs) return run_.requires_optional;
-        // The answers that overrule this one may be in the rest of the suite.
-        return listed == Verdict::violates && run_.is_partial;
+        if (listed == Verdict::differs) return one.verdict == Verdict::contested && run_.requires_optional;
+        return listed == Verdict::violates && may_be_overruled(run_, one, answers_);
     }
 
     RunStatus const& run_;
-    NamesExistingCase const& exists_;
+    AnswerComparison const& answers_;
+    NamesMissingCase const& is_missing_;
     bool lists_tolerated_;
     std::map<std::string_view, std::size_t> places_;
 };
 
-// The number of the last line of the suite's section, or of the file if there is no such section.
-std::size_t end_of_section(KnownFailures const& known, Suite suite) {
-    auto end = known.lines.size();
-    if (auto const own = known.complete.find(suite); own != known.complete.end())
-        for (auto const& [other, line] : known.complete)
-            if (line > own->second) end = std::min(end, line - 1);
-    return end;
+// Edits the text of a list. New lines get the line ending of its first line.
+class ListEditor {
+public:
+    ListEditor(KnownFailures const& known, Suite suite) : lines_(known.lines), section_end_(lines_.size()) {
+        if (!lines_.empty() && lines_.front().ends_with('\r')) line_ending_ = "\r\n";
+        for (auto& line : lines_) line += '\n';
+        // The last line may have had no ending.
+        if (!lines_.empty() && !lines_.back().ends_with("\r\n"))
+            lines_.back().replace(lines_.back().size() - 1, 1, line_ending_);
+        if (auto const own = known.complete.find(suite); own != known.complete.end())
+            for (auto const& [other, line] : known.complete)
+                if (line > own->second) section_end_ = std::min(section_end_, line - 1);
+    }
+
+    // Keeps the line's comment. An empty entry removes the line.
+    void replace(std::size_t number, std::string const& entry) {
+        auto& line = lines_[number - 1];
+        auto const entry_end = line.find_last_not_of(" \t", line.find_first_of("#\r\n") - 1) + 1;
+        line.replace(0, entry.empty() ? line.size() : entry_end, entry);
+    }
+    // Adds a line at the end of the suite's section, or of the file if there is no such section.
+    void append(std::string const& entry) { appended_ += entry + line_ending_; }
+
+    [[nodiscard]] std::string text() const {
+        auto const end = lines_.begin() + static_cast<std::ptrdiff_t>(section_end_);
+        return fmt::format("{}{}{}", fmt::join(lines_.begin(), end, ""), appended_,
+                           fmt::join(end, lines_.end(), ""));
+    }
+
+private:
+    std::vector<std::string> lines_;
+    std::size_t section_end_;
+    std::string line_ending_ = "\n";
+    std::string appended_;
+};
+
+void report_answers(AnswerComparison const& answers, std::string const& file, ListComparison& result) {
+    result.recorded_answers = answers.unambiguous();
+    for (auto const& one : answers.contradicted) {
+        auto const line = reading_line(one.recorded.answer, one.recorded.shown_by);
+        result.changes.push_back(
+            fmt::format("{}:{}: {}", file, one.recorded.line,
+                        one.replacement.empty() ? fmt::format("remove `{}`: the answer has changed", line)
+                                                : fmt::format("change `{}` to `{}`", line, one.replacement)));
+    }
+    if (!answers.unrecorded.empty() && answers.standing.empty() && answers.contradicted.empty())
+        result.notes.push_back(file +
+                               " records no answers to readings; run --update-known, so that a changed "
+                               "answer fails the run");
 }
 
 }  // namespace
 
 ListComparison compare_with_list(RunStatus const& run, KnownFailures const& known,
-                                 NamesExistingCase const& exists, EditionOf const& edition) {
-    Entries entries;
-    for (auto const& failure : known.failures) entries.add(failure);
+                                 NamesMissingCase const& is_missing, EditionOf const& edition) {
+    Entries const entries(known.failures, run.suite);
     auto const listed_edition = known.edition(run.suite);
     bool const lists_tolerated = listed_edition >= first_edition_listing_tolerated;
     auto const is_new = [&](CaseStatus const& one) {
         return known.complete.contains(run.suite) && !entries.names(one.id) &&
                edition(std::string(one.id)) > listed_edition;
     };
-    LineChecker const checker(run, exists, lists_tolerated,
+    auto const answers = compare_listed_answers(run, known, entries, is_missing);
+    LineChecker const checker(run, answers, is_missing, lists_tolerated,
                               [&](CaseStatus const& one) { return !is_new(one) && run.is_required(one); });
 
     ListComparison result;
+    report_answers(answers, known.file, result);
     for (auto const& failure : known.failures)
-        if (auto const change = checker.change_to(failure); !change.empty())
-            result.changes.push_back(fmt::format("{}:{}: {}", known.file, failure.line, change));
+        if (auto const change = checker.change_to(failure))
+            result.changes.push_back(fmt::format("{}:{}: {}", known.file, failure.line, change->advice));
 
     // One new line for a golden case is enough for the cases derived from it.
     Entries proposed;
@@ -151,22 +225,24 @@ ListComparison compare_with_list(RunStatus const& run, KnownFailures const& know
         if (entries.names(one.id) || proposed.cover(one)) return;
         proposed.add(one);
         result.changes.push_back(
-            fmt::format("{}: add `{} {}`, or fix the {}", known.file, id(one.verdict), one.id, problem));
+            fmt::format("{}: add `{}`, or fix the {}", known.file, case_line(one), problem));
     };
     std::vector<std::string_view> unchecked;
     for (auto const& one : run.cases) {
-        bool const is_covered = entries.cover(one);
-        result.is_known.push_back(is_covered);
-        if (is_covered) continue;
-        if (one.is_tolerated()) {
+        auto& excuse = result.known.emplace_back(Known::no);
+        if (!one.was_asked) continue;
+        // A merge of shards can overrule the case.
+        if (entries.cover(one) ||
+            (entries.verdict_of(one) == Verdict::violates && may_be_overruled(run, one, answers))) {
+            excuse = Known::yes;
+        } else if (one.is_tolerated()) {
             if (lists_tolerated && !is_new(one))
                 propose(one, one.has_error ? "tolerated error" : "tolerated drop");
             else
                 unchecked.push_back(one.id);
         } else if (one.verdict == Verdict::unsupported && run.is_required(one) && is_new(one)) {
-            result.is_known.back() = true;
-            ++result.newer_than_list;
-        } else if (fails_unless_known(one.verdict, run.is_strict, run.is_required(one))) {
+            excuse = Known::newer_than_list;
+        } else if (run.tallied(one).fails(run.is_strict)) {
             propose(one, "failure");
         }
     }
@@ -178,34 +254,43 @@ ListComparison compare_with_list(RunStatus const& run, KnownFailures const& know
     return result;
 }
 
-std::string updated_list(RunStatus const& run, KnownFailures const& known, NamesExistingCase const& exists) {
-    auto const listed_edition = known.edition(run.suite);
-    LineChecker const checker(run, exists, true, [](CaseStatus const&) { return true; });
-    // Indexed by line number, so that new lines can also go before the first one.
-    std::vector<std::string> lines(1);
-    for (auto const& line : known.lines) lines.push_back(line + "\n");
-    Entries entries;
-    for (auto const& failure : known.failures) {
-        if (checker.change_to(failure).empty())
-            entries.add(failure);
-        else
-            lines[failure.line].clear();
-    }
+std::string updated_list(RunStatus const& run, KnownFailures const& known,
+                         NamesMissingCase const& is_missing) {
+    ListEditor editor(known, run.suite);
     auto const header = section_header(run.suite, current_edition);
-    auto& end = lines[end_of_section(known, run.suite)];
-    if (auto const old = known.complete.find(run.suite); old == known.complete.end()) {
-        end += header + "\n";
-    } else if (listed_edition < current_edition) {
-        auto& line = lines[old->second];
-        auto const comment_or_end = line.find_first_of("#\r\n");
-        line.replace(0, line.find_last_not_of(" \t", comment_or_end - 1) + 1, header);
+    if (auto const old = known.complete.find(run.suite); old == known.complete.end())
+        editor.append(header);
+    else if (known.edition(run.suite) < current_edition)
+        editor.replace(old->second, header);
+
+    auto const earlier_answers = compare_listed_answers(run, known, {known.failures, run.suite}, is_missing);
+    LineChecker const checker(run, earlier_answers, is_missing, true, [](CaseStatus const&) { return true; });
+    std::vector<KnownFailure> kept;
+    for (auto failure : known.failures) {
+        if (auto const change = checker.change_to(failure)) {
+            editor.replace(failure.line,
+                           change->replacement == nullptr ? "" : case_line(*change->replacement));
+            if (change->replacement == nullptr) continue;
+            failure.verdict = change->replacement->verdict;
+        }
+        kept.push_back(std::move(failure));
     }
+    Entries entries(kept, run.suite);
     for (auto const& one : run.cases) {
-        if ((is_accepted(one.verdict) && !one.is_tolerated()) || entries.cover(one)) continue;
+        if ((one.verdict < Verdict::unsupported && !one.is_tolerated()) || entries.cover(one)) continue;
         entries.add(one);
-        end += fmt::format("{} {}\n", id(one.verdict), one.id);
+        editor.append(case_line(one));
     }
-    return fmt::format("{}", fmt::join(lines, ""));
+
+    auto const answers = compare_listed_answers(run, known, entries, is_missing);
+    for (auto const& one : answers.contradicted) {
+        if (one.is_refuted)
+            editor.replace(one.recorded.line, one.replacement);
+        else
+            editor.append(one.replacement);
+    }
+    for (auto const& line : answers.unrecorded) editor.append(line);
+    return editor.text();
 }
 
 }  // namespace ssbroute::conformance

@@ -1,6 +1,7 @@
 // Finds the readings under which a response is correct, for both decisions and timelines.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
 #include <optional>
@@ -16,6 +17,16 @@ namespace ssbroute::conformance {
 struct Evidence {
     Answers met = 0;
     std::vector<Answers> allowed;  // sorted; within `met`
+
+    [[nodiscard]] bool allows(Answers profile) const {
+        return std::binary_search(allowed.begin(), allowed.end(), profile & met);
+    }
+    /// Whether no combination agrees with these answers.
+    [[nodiscard]] bool rules_out(PartialProfile const& given) const {
+        return std::all_of(allowed.begin(), allowed.end(), [&](Answers answers) {
+            return given.conflicts_with({met, answers}) != 0;
+        });
+    }
 
     friend bool operator==(Evidence const&, Evidence const&) = default;
     // Emscripten's std::vector has no operator<=>.

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <cstddef>
+#include <span>
 #include <string_view>
 #include <vector>
 
 #include "conformance/verdicts/suite.hpp"
+#include "conformance/verdicts/tally.hpp"
 #include "conformance/verdicts/verdict.hpp"
 
 namespace ssbroute::conformance {
@@ -21,6 +23,8 @@ struct CaseStatus {
     bool has_error = false;
     /// The same for a crash, a timeout or a protocol mistake.
     bool has_fault = false;
+    bool was_asked = true;
+    std::span<Evidence const> evidence = {};
 
     [[nodiscard]] bool is_tolerated() const { return verdict == Verdict::differs && !is_optional; }
 };
@@ -31,16 +35,15 @@ struct RunStatus {
     bool requires_optional = false;
     /// Whether a filter or shard left out cases that could contradict an answer.
     bool is_partial = false;
+    PartialProfile declared = {};
     std::vector<CaseStatus> cases = {};
 
     [[nodiscard]] bool is_required(CaseStatus const& one) const {
         return !one.is_optional || requires_optional;
     }
+    [[nodiscard]] TalliedCase tallied(CaseStatus const& one, Known known = Known::no) const {
+        return {one.verdict, is_required(one), known, one.was_asked};
+    }
 };
-
-/// Whether a case fails a run, unless it is a known failure.
-constexpr bool fails_unless_known(Verdict verdict, bool is_strict, bool is_required) {
-    return is_failure(verdict) || (is_strict && is_required && verdict == Verdict::unsupported);
-}
 
 }  // namespace ssbroute::conformance

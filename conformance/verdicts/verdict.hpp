@@ -47,6 +47,9 @@ std::optional<Verdict> verdict_with_id(std::string_view wanted);
 /// Whether a run with this verdict fails.
 constexpr bool is_failure(Verdict verdict) { return verdict >= Verdict::incomplete; }
 
+/// Whether there was no valid reply.
+constexpr bool is_fault(Verdict verdict) { return verdict >= Verdict::crash; }
+
 /// The first wrong step of an answer to a timeline.
 struct WrongStep {
     /// Which history, if the answer has several.

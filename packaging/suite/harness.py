@@ -2,10 +2,14 @@
 """Runs decisions or invalid scenarios against an adapter."""
 import argparse
 import collections
+import contextlib
 import json
+import os
+import queue
 import re
 import subprocess
 import sys
+import threading
 from collections.abc import Iterator
 from typing import Any, Optional
 
@@ -21,6 +25,7 @@ OUTCOMES: dict[str, tuple[Json, Json]] = {
     "drop": ({}, {}),
 }
 OUTCOME_MEMBERS = {"outcome", "database", "address", "mirror_address", "route_requested", "readings"}
+UTC_NAMES = {"", "localtime", "utc", "uct", "gmt", "z", "zulu", "universal", "greenwich"}
 # The answers that Microsoft's text settles, as in profiles/default.json.
 DEFAULT_PROFILE = {
     "expired-route-existing-conversation": "ignored",
@@ -51,10 +56,10 @@ def unique_members(members: list[tuple[str, Any]]) -> Json:
     return dict(members)
 
 
-def parse_reply(line: str, kept: str) -> Json:
+def parse_reply(line: bytes, kept: str) -> Json:
     """Drops the members that have a serializer's default value. The member `kept` is dropped only if it is null."""
-    require(line != "", "the adapter closed its output")
-    reply = json.loads(line.removeprefix("\ufeff"), object_pairs_hook=unique_members)
+    require(line != b"", "the adapter closed its output")
+    reply = json.loads(line.decode("utf-8-sig"), object_pairs_hook=unique_members)
     require(isinstance(reply, dict), "not a JSON object")
     return {name: value for name, value in reply.items() if value is not None and (name == kept or value not in (False, 0, []))}
 
@@ -86,7 +91,7 @@ def outcomes_of(reply: Json) -> list[Json]:
     return [reply["outcome"]] if "outcome" in reply else reply.get("permitted", [])
 
 
-def read_answer(line: str, request_id: int) -> Json:
+def read_answer(line: bytes, request_id: int) -> Json:
     reply = parse_reply(line, kept="id")
     check_members(reply, {} if "error" in reply else {"id": int}, ANSWERS | {"id": int, "contested": list})
     require(reply.get("id", request_id) == request_id, "the id is not that of the request")
@@ -137,10 +142,44 @@ def verdict(case: Json, reply: Json, options: argparse.Namespace) -> str:
     return "conforms" if conforms else "contested" if is_contested and not contradicted(case, reply, options.profile) else "fails"
 
 
-def ask(adapter: "subprocess.Popen[str]", request: str) -> str:
-    assert adapter.stdin and adapter.stdout
-    print(request, file=adapter.stdin, flush=True)
-    return adapter.stdout.readline()
+def adapter_time_zone() -> str:
+    """UTC would hide a router that reads a time without an offset as local time. .NET needs the zone's file, and C needs JST-9 without it."""
+    zone = os.environ.get("TZ", "")
+    if zone.rpartition("/")[2].removeprefix(":").rstrip("+-0:").lower() not in UTC_NAMES:
+        return zone
+    return "Asia/Tokyo" if os.path.isfile(os.path.join(os.environ.get("TZDIR") or "/usr/share/zoneinfo", "Asia/Tokyo")) else "JST-9"
+
+
+class Adapter:
+    """One process. A thread reads its output, which a child process may keep open after the adapter has exited."""
+
+    def __init__(self, command: list[str]) -> None:
+        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=os.environ | {"TZ": adapter_time_zone()})
+        self.lines: queue.SimpleQueue[bytes] = queue.SimpleQueue()
+        self.reader = threading.Thread(target=self.read, daemon=True)
+        self.reader.start()
+
+    def read(self) -> None:
+        for line in self.process.stdout or ():
+            self.lines.put(line)
+        self.lines.put(b"")
+
+    def ask(self, request: str) -> bytes:
+        """Returns no bytes if the adapter has closed its output."""
+        assert self.process.stdin
+        with contextlib.suppress(OSError):
+            self.process.stdin.write(request.encode() + b"\n")
+            self.process.stdin.flush()
+        return self.lines.get()
+
+    def end(self) -> list[bytes]:
+        """Returns the unread lines."""
+        assert self.process.stdin
+        with contextlib.suppress(OSError):
+            self.process.stdin.close()
+        self.process.wait()
+        self.reader.join(1)
+        return [self.lines.get() for _ in range(self.lines.qsize())]
 
 
 def check_parameters(parameters: Json) -> None:
@@ -152,36 +191,57 @@ def check_parameters(parameters: Json) -> None:
     require(parameters.get("acknowledgements") in ("at-once", "by-event", None), "acknowledgements must be at-once or by-event")
 
 
-def shake_hands(adapter: "subprocess.Popen[str]") -> None:
-    line = ask(adapter, '{"protocol": 1}')
+def shake_hands(adapter: Adapter) -> None:
+    line = adapter.ask('{"protocol": 1}')
     try:
         reply = parse_reply(line, kept="protocol")
         check_members(reply, {"protocol": int, "implementation": str, "version": str}, {"level": str, "parameters": dict})
         check_parameters({name: value for name, value in reply.get("parameters", {}).items() if value is not None})
         require(reply["protocol"] == 1, "protocol must be 1")
     except ValueError as problem:
-        sys.exit(f"invalid reply to the handshake: {problem}\n    got {line!a}")
+        sys.exit(f"invalid reply to the handshake: {problem}\n    got {line.decode(errors='replace')!a}")
+
+
+def is_reply_to(line: bytes, request_id: int) -> bool:
+    try:
+        return "id" in read_answer(line, request_id)
+    except ValueError:
+        return False
+
+
+def ask_one_process(cases: list[Json], options: argparse.Namespace) -> list[Json]:
+    """The replies to the cases, up to the first invalid one. That one has only the member `problem`."""
+    adapter = Adapter([options.command, *options.arguments])
+    replies: list[Json] = []
+    try:
+        shake_hands(adapter)
+        for number, case in enumerate(cases, 1):
+            # An invalid scenario is stored as text, because it can repeat a member.
+            scenario = case["scenario"] if isinstance(case["scenario"], str) else json.dumps(case["scenario"], ensure_ascii=False)
+            line = adapter.ask(f'{{"id": {number}, "scenario": {scenario}}}')
+            try:
+                replies.append(read_answer(line, number))
+            except ValueError as problem:
+                return [*replies, {"problem": f"{problem}: {line.decode(errors='replace').strip()!a}"}]
+    finally:
+        unread = adapter.end()
+    if any(is_reply_to(line, len(cases)) for line in unread):
+        replies[-1] = {"problem": "the adapter answered twice"}
+    return replies
+
+
+def is_invalid_alone(case: Json, options: argparse.Namespace) -> bool:
+    """Whether the case causes an invalid reply without other requests. A router may pick at random or take turns."""
+    return any("problem" in ask_one_process([case] * 5, options)[-1] for _ in range(6))
 
 
 def run(cases: list[Json], options: argparse.Namespace) -> Iterator[tuple[Json, str, Json]]:
     """Yields each case, its verdict and the reply. After an invalid reply, the adapter is restarted."""
-    command = [options.command, *options.arguments]
-    remaining = collections.deque(enumerate(cases, 1))
-    while remaining:
-        with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, encoding="utf-8") as adapter:
-            shake_hands(adapter)
-            while remaining:
-                number, case = remaining.popleft()
-                # An invalid scenario is stored as text, because it can repeat a member.
-                scenario = case["scenario"] if isinstance(case["scenario"], str) else json.dumps(case["scenario"], ensure_ascii=False)
-                line = ""
-                try:
-                    line = ask(adapter, f'{{"id": {number}, "scenario": {scenario}}}')
-                    reply = read_answer(line, number)
-                except ValueError as problem:
-                    yield case, "invalid", {"problem": f"{problem}: {line.strip()!a}"}
-                    break
-                yield case, verdict(case, reply, options), reply
+    while cases:
+        replies = ask_one_process(cases, options)
+        for case, reply in zip(cases, replies):
+            yield case, "invalid" if "problem" in reply else verdict(case, reply, options), reply
+        cases = cases[len(replies):]
 
 
 def print_failure(case: Json, reply: Json, profile: Json) -> None:
@@ -200,7 +260,7 @@ def main(options: argparse.Namespace) -> int:
     has_failure = False
     for case, result, reply in run(cases, options):
         is_required = options.optional or not case.get("optional")
-        if result in ("fails", "invalid") and not is_required:
+        if not is_required and (result == "fails" or (result == "invalid" and is_invalid_alone(case, options))):
             result = "differs"
         if result == "invalid":
             sys.exit(f"stopped at {case['id']} after an invalid reply: {reply['problem']}")
@@ -209,7 +269,7 @@ def main(options: argparse.Namespace) -> int:
             has_failure = True
             print_failure(case, reply, options.profile)
     print(f"{len(cases)} cases:", ", ".join(f"{count} {result}" for result, count in sorted(counts.items())))
-    return 1 if has_failure or not counts["conforms"] else 0
+    return 1 if has_failure or counts["unsupported"] + counts["differs"] == len(cases) else 0
 
 
 def read_profile(path: str) -> Json:

@@ -155,9 +155,10 @@ Expected<GoldenCase> read_case(Json const& value, Group const& group) {
 bool is_golden_group(Json const& value) { return value.is_object() && value.contains("group"); }
 
 Expected<std::vector<GoldenCase>> read_golden_group(Json const& value) {
-    ObjectReader reader(value, {"group", "source", "instance", "cases"});
+    ObjectReader reader(value, {"group", "source", "tests", "instance", "cases"});
     auto name = reader.made("group", reader.require("group"), read_group_name);
     auto source = reader.required_text("source");
+    auto const tested_rules = reader.list("tests", reader.find("tests"), read_rule);
     auto const* instance_json = reader.require("instance");
     auto instance = reader.made("instance", instance_json, read_instance);
     auto const* cases_json = reader.require("cases");
@@ -172,6 +173,7 @@ Expected<std::vector<GoldenCase>> read_golden_group(Json const& value) {
     for (std::size_t i = 0; i < cases.size(); ++i)
         if (!ids.insert(cases[i].id).second)
             return tl::unexpected(Error{fmt::format("/cases/{}/id", i), "expected a unique case id"});
+    for (auto& one : cases) one.tested_rules = tested_rules;
     return cases;
 }
 

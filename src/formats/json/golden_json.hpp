@@ -37,6 +37,8 @@ struct GoldenCase {
     std::vector<RouteSelection> selections = {};
     /// The member `optional` of a flat case. The built-in cases derive it from their scenarios instead.
     std::string convention = {};
+    /// The rules that its group tests, whether or not they apply to this case.
+    std::vector<Rule> tested_rules = {};
 };
 
 /// Whether a document is a golden group rather than a scenario.

@@ -214,15 +214,15 @@ Conform::Conform(CLI::App& program)
         ->transform(whole_number_between(1, 1'000'000'000));
     add_limit_of_ways(*command_, limits_);
     command_->add_option("--shard", shard_, "Run only part K of N")->type_name("K/N");
-    auto* known =
-        command_
-            ->add_option(
-                "--known", known_,
-                "Expect exactly the failing cases in FILE; a failed protocol check still fails the run")
-            ->type_name("FILE");
+    auto* known = command_
+                      ->add_option("--known", known_,
+                                   "Expect exactly the failures and answers in FILE; a failed protocol check "
+                                   "still fails the run")
+                      ->type_name("FILE");
     command_
-        ->add_option("--update-known", known_to_update_,
-                     "Record the failing, tolerated and unsupported cases in FILE")
+        ->add_option(
+            "--update-known", known_to_update_,
+            "Record the failing, tolerated and unsupported cases, and the answers to readings, in FILE")
         ->type_name("FILE")
         ->excludes(known);
     command_->add_flag_callback(
@@ -266,7 +266,7 @@ ExitStatus Conform::run_chosen_mode() const {
     if (exhaustive_) return run_exhaustive();
     if (laws_) {
         auto const options = this->options();
-        return options ? check_laws(implementations_, *options, is_strict(), stop_on_interrupt())
+        return options ? check_laws(implementations_, *options, stop_on_interrupt())
                        : complain(options.error());
     }
     if (list_) return run_suite();
@@ -420,7 +420,6 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
         report.shard = shard();
         // Merging shards compares their selections.
         if (!reports_.wanted.empty()) report.selection = {globs_, fingerprint(corpus, eligible)};
-        report.is_strict = is_strict();
         // The corpus lacks the derived cases that the filters exclude.
         report.is_partial = places.size() < corpus.size() || is_filtered();
         report.reproduce = reproduce(report.command);
@@ -452,7 +451,8 @@ Expected<conformance::KnownFailures> Conform::known_failures() const {
     auto const writable = formats::check_output(known_to_update_, formats::Overwrite::allow_input);
     if (!writable) return tl::unexpected(writable.error());
     std::error_code ignored;
-    if (!std::filesystem::is_regular_file(known_to_update_, ignored)) return conformance::KnownFailures{};
+    if (!std::filesystem::is_regular_file(known_to_update_, ignored))
+        return conformance::KnownFailures{known_to_update_, {}};
     return conformance::read_known_failures(known_to_update_, formats::InvalidBytes::refused);
 }
 
@@ -474,10 +474,12 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
     auto const edition = [&](std::string const& id) -> std::size_t {
         return built_in.contains(id) || conformance::is_derived(id) ? conformance::edition_of(id) : 1;
     };
-    if (!known_to_update_.empty() && is_interrupted()) {
-        // A listed case may not have been repeated often enough to fail.
-        report.notes.push_back(known_to_update_ + " was not updated, because the run was interrupted");
-        report.ending = conformance::Ending::interrupted;
+    // A listed case may not have been repeated often enough to fail.
+    if (!known_to_update_.empty() && is_interrupted()) report.ending = conformance::Ending::interrupted;
+    if (auto const tally = tally_of(report); !known_to_update_.empty() && !tally.is_sound()) {
+        std::string_view reason = tally.is_finished() ? "a check failed" : "some cases were not asked";
+        if (is_interrupted()) reason = "the run was interrupted";
+        report.notes.push_back(fmt::format("{} was not updated, because {}", known_to_update_, reason));
     } else if (!known_to_update_.empty()) {
         auto const text = conformance::updated(*known, existing, report);
         known = formats::write_output(known_to_update_, text, formats::Overwrite::allow_input).and_then([&] {
@@ -500,7 +502,7 @@ ExitStatus Conform::compare(std::vector<Report> const& reports) const {
     if (!reports_.use_standard_output()) output.write(conformance::comparison_text(reports));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     bool const all_pass = std::all_of(reports.begin(), reports.end(),
-                                      [](Report const& report) { return passes(report, summarize(report)); });
+                                      [](Report const& report) { return summarize(report).tally.passes(); });
     return all_pass ? ExitStatus::done : ExitStatus::failure;
 }
 
@@ -520,6 +522,7 @@ Expected<conformance::RunOptions> Conform::options() const {
     options.limits.exits = exits_;
     options.jobs = jobs_;
     options.requires_optional = optional_;
+    options.is_strict = is_strict();
     options.timing = timing_;
     options.repeat = repeat_;
     if (most_failures_ > 0) options.most_failures = most_failures_;

@@ -6,11 +6,9 @@
 
 #include "cli/commands/conform.hpp"
 #include "cli/interrupts.hpp"
-#include "cli/text/exit_warnings.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/exhaustive/exhaustive_run.hpp"
-#include "conformance/results/contested_cases.hpp"
 #include "formats/json/scenario_json.hpp"
 
 namespace ssbroute::cli {
@@ -30,15 +28,8 @@ ExitStatus list_scenarios(conformance::Scope const& scope, std::vector<std::size
     return output.finish();
 }
 
-ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool is_strict,
-                               std::string const& caveat_lines) {
-    auto const& progress = result.progress;
-    auto const unsupported = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::unsupported)];
-    auto const differing = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::differs)];
-    bool const passed = progress.done == progress.all && progress.failures == 0 &&
-                        result.profile.is_consistent() &&
-                        !conformance::is_nothing_tested(progress.done, unsupported, differing) &&
-                        (!is_strict || !result.has_unsupported_required_case);
+ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, std::size_t selected,
+                               std::string const& remarks) {
     Output output;
     for (auto const& example : result.examples) {
         output.line(fmt::format("{}    {}", case_text(example), formats::to_line(example.question)));
@@ -46,15 +37,10 @@ ExitStatus conclude_exhaustive(conformance::ExhaustiveResult const& result, bool
             break;  // further replies would fail the same way
     }
     output.write(readings_text(conformance::decision_readings, result.profile));
-    output.write(counts_text(result.implementation, result.by_verdict, progress.all));
-    if (passed) output.write(caveat_lines);
-    auto const contested = result.by_verdict[static_cast<std::size_t>(conformance::Verdict::contested)];
-    if (auto const required = result.contested_required_cases; passed && required > 0)
-        output.line(conformance::contested_caveat({.count = required, .optional = contested - required}));
-    if (is_strict && result.has_unsupported_required_case) output.line(std::string(no_strict_hint));
-    output.line(result_line(passed, result.profile, unsupported, progress.done, differing));
+    output.write(counts_text(result.implementation, result.tally, selected) + remarks);
+    output.line(result_line(result.tally, result.profile));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
-    return passed ? ExitStatus::done : ExitStatus::failure;
+    return result.tally.passes() ? ExitStatus::done : ExitStatus::failure;
 }
 
 }  // namespace
@@ -75,7 +61,8 @@ ExitStatus Conform::run_exhaustive() const {
     options->command = implementations_.front();
     if (!options->most_failures) options->most_failures = most_exhaustive_failures;
     auto const result = run_exhaustively(scope, *numbers, *options, stop_on_interrupt(), progress_line());
-    return result ? conclude_exhaustive(*result, is_strict(), exit_caveat_line(*exits_, options->command))
+    return result ? conclude_exhaustive(*result, numbers->size(),
+                                        remarks_text(result->tally, *exits_, options->command))
                   : complain_of(options->command, result.error());
 }
 

@@ -10,6 +10,6 @@
 namespace ssbroute::cli {
 
 ExitStatus check_laws(std::vector<std::string> const& implementations, conformance::RunOptions const& options,
-                      bool is_strict, conformance::Stop const& stop);
+                      conformance::Stop const& stop);
 
 }  // namespace ssbroute::cli

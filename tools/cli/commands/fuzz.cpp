@@ -17,7 +17,6 @@
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/fuzz/fuzzer.hpp"
-#include "conformance/results/contested_cases.hpp"
 #include "conformance/verdicts/expected_steps.hpp"
 #include "io/output/output_file.hpp"
 #include "text/escape.hpp"
@@ -70,8 +69,10 @@ std::string totals_text(conformance::FuzzResult const& result, conformance::Subj
         fmt::format("\n{} {}: {} asked, {} wrong, {} of disagreement", printable(result.implementation.name),
                     printable(result.implementation.version), counted(result.asked, id(subject)),
                     counted(result.wrong, "answer"), counted(result.disagreements.size(), "kind"));
-    if (result.unsupported > 0) text += fmt::format("; {} not answered (unsupported)", result.unsupported);
-    if (result.tolerated > 0) text += fmt::format("; {} tolerated", result.tolerated);
+    if (auto const count = result.tally.count(conformance::Verdict::unsupported); count > 0)
+        text += fmt::format("; {} not answered (unsupported)", count);
+    if (auto const count = result.tally.count(conformance::Verdict::differs); count > 0)
+        text += fmt::format("; {} tolerated", count);
     if (result.abandoned)
         text += fmt::format("\nstopped early: the implementation {}", printable(*result.abandoned));
     if (subject == conformance::Subject::timeline)
@@ -130,6 +131,7 @@ ExitStatus Fuzz::run() const {
     options.timing = timing_;
     options.cases = cases_;
     options.with_optional = optional_;
+    options.is_strict = strict_;
     if (time_) options.time = milliseconds(*time_);
     if (time_ && command_->count("--cases") == 0) options.cases = SIZE_MAX;
     if (first_) options.after_disagreement = conformance::FuzzOptions::AfterDisagreement::stop;
@@ -167,27 +169,18 @@ ExitStatus Fuzz::run() const {
         timelines_ ? conformance::disabled_rule_text(result->implementation.parameters) : "";
     if (!disabled_rule.empty())
         output.line(styled("check failed", Style::bad) + " parameters: " + disabled_rule);
-    bool const has_gap = strict_ && result->unsupported > 0;
-    if (has_gap) output.line(std::string(no_strict_hint));
-    bool const is_untested = result->asked > 0 && conformance::is_nothing_tested(
-                                                      result->asked, result->unsupported, result->tolerated);
-    bool const passed = result->wrong == 0 && result->profile.is_consistent() && disabled_rule.empty() &&
-                        !has_gap && !is_untested;
+    auto tally = result->tally;
+    tally.require(disabled_rule.empty());
+    output.write(remarks_text(tally, *options.limits.exits, implementation_));
     bool const was_interrupted = interrupt.requested();
-    if (passed && !was_interrupted) {
-        output.write(exit_caveat_line(*options.limits.exits, implementation_));
-        if (result->contested > 0) output.line(conformance::contested_caveat({result->contested}));
-    }
-    if (!passed)
-        output.line(
-            result_line(passed, result->profile, result->unsupported, result->asked, result->tolerated));
+    if (!tally.passes() && !was_interrupted) output.line(result_line(tally, result->profile));
     if (was_interrupted) output.line(styled("failed: the run was interrupted", Style::bad));
     if (auto const status = output.finish(); status != ExitStatus::done) return status;
     if (fault) return complain(*fault);
     if (result->asked == 0 && was_interrupted) return complain({"", "interrupted"});
     if (result->asked == 0)
         return complain({"", fmt::format("no {} was run; increase --cases or --time", id(options.subject))});
-    return passed && !was_interrupted ? ExitStatus::done : ExitStatus::failure;
+    return tally.passes() && !was_interrupted ? ExitStatus::done : ExitStatus::failure;
 }
 
 }  // namespace ssbroute::cli

@@ -141,7 +141,7 @@ ExitStatus conclude(Report const& report, Summary summary, ReportOptions const& 
         output.write(report_text(report, summary));
         if (auto const status = output.finish(); status != ExitStatus::done) return status;
     }
-    return passes(report, summary) ? ExitStatus::done : ExitStatus::failure;
+    return summary.tally.passes() ? ExitStatus::done : ExitStatus::failure;
 }
 
 }  // namespace ssbroute::cli

@@ -42,6 +42,27 @@ record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' 
     contains "120 contested records would pass with --reading absent-service-incoming=delay" "121 failed (120 contested)"
 }
 
+@test "no reading is advised under which a passing record fails, before or after the failure" {
+    { record absent.json "$drop"; record absent.json "$delay"; } >log
+    tac log >reversed
+    for file in log reversed; do
+        run -1 ssbroute check-decisions $file
+        [[ $output != *'would pass'* ]]
+        contains "1 contested record needs a reading under which other records may fail"
+    done
+}
+
+@test "the advice is the reading under which the whole log passes" {
+    echo '{"message": {"origin_database": "A", "to_service_name": "S"}, "instance": {"addresses": ["TCP://own:1"], "databases": [
+        {"name": "msdb"}, {"name": "B", "services": ["S"]}, {"name": "A", "routes": [{"name": "R", "remote_service_name": "S",
+         "address": "TCP://own:1", "broker_instance": "11111111-2222-4333-8444-555555555555"}]}]}}' >loop.json
+    { record loop.json "$delay"; record absent.json "$drop"; } >log
+    run -1 ssbroute check-decisions log
+    [[ ${lines[-2]} == '1 contested record would pass with '* ]]
+    read -ra advice <<<"${lines[-2]#*with }"
+    run -0 ssbroute check-decisions "${advice[@]}" log
+}
+
 @test "the scenario for decide is whole, or replaced by its line number" {
     record send.json "$drop" >log
     ssbroute check-decisions log | grep '"databases"' >offered.json

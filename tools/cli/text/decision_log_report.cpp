@@ -45,14 +45,27 @@ void DecisionLogReport::count(JudgedRecord const& judged) {
         ++(judged.is_fragment ? fragments_ : invalid_);
     } else if (judged.verdict->kind == Kind::contested) {
         ++contested_;
-        ++contested_by_reading_[conformance::as_reading_options(judged.verdict->permitted_under)];
     } else {
         ++(judged.verdict->passed() ? passed_ : not_permitted_);
         if (judged.verdict->kind == Kind::tolerated) ++tolerated_;
     }
-    if (!as_json_ && judged.verdict && !judged.verdict->passed() &&
-        !conformance::convention_in(judged.record.decision->scenario).empty())
+    // Only the text has a summary.
+    if (as_json_ || !judged.verdict) return;
+    auto const& decision = *judged.record.decision;
+    advice_.add(decision.scenario, decision.outcome, *judged.verdict);
+    if (!judged.verdict->passed() && !conformance::convention_in(decision.scenario).empty())
         ++optional_failures_;
+}
+
+void DecisionLogReport::print_advice() {
+    auto const advised = advice_.best();
+    if (advised.records > 0)
+        output_.line(fmt::format("{} would pass with {}", counted(advised.records, "contested record"),
+                                 conformance::as_reading_options(advised.changes)));
+    if (advised.records < contested_)
+        output_.line(
+            counted(contested_ - advised.records, "contested record needs", "contested records need") +
+            " a reading under which other records may fail");
 }
 
 void DecisionLogReport::note_zero_values(JudgedRecord const& judged) {
@@ -94,8 +107,7 @@ ExitStatus DecisionLogReport::finish() {
         if (std::max(not_permitted_, contested_) > max_explained_records || invalid_ > max_listed_records)
             output_.line(
                 "Only the first failures of each kind are shown in full; --json explains all of them.");
-        for (auto const& [options, records] : contested_by_reading_)
-            output_.line(fmt::format("{} would pass with {}", counted(records, "contested record"), options));
+        print_advice();
         if (optional_failures_ > 0)
             output_.line(counted(optional_failures_, "failed record falls", "failed records fall") +
                          " under a convention; `conform` excuses such failures unless it has --optional");

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -12,6 +11,7 @@
 #include "cli/text/output.hpp"
 #include "cli/text/progress.hpp"
 #include "conformance/verdicts/outcome_verdict.hpp"
+#include "conformance/verdicts/reading_advice.hpp"
 #include "formats/json/decision_log.hpp"
 
 namespace ssbroute::cli {
@@ -29,7 +29,7 @@ struct JudgedRecord {
 class DecisionLogReport {
 public:
     DecisionLogReport(conformance::OutcomeJudge const& checker, bool as_json)
-        : judge_(checker), as_json_(as_json) {}
+        : judge_(checker), advice_(checker), as_json_(as_json) {}
 
     void add(JudgedRecord const& judged);
     /// Reports a file that is unreadable or has no decisions. The run ends with at least this status.
@@ -40,6 +40,7 @@ public:
 
 private:
     void count(JudgedRecord const& judged);
+    void print_advice();
     void print_diagnostic(Error const& diagnostic);
     void note_zero_values(JudgedRecord const& judged);
     [[nodiscard]] std::uint64_t total() const { return passed_ + not_permitted_ + contested_ + invalid_; }
@@ -48,6 +49,7 @@ private:
     [[nodiscard]] std::string text_lines(JudgedRecord const& judged) const;
 
     conformance::OutcomeJudge judge_;
+    conformance::ReadingAdvice advice_;
     bool as_json_;
     bool is_on_terminal_ = is_interactive(stdout);
     Output output_;
@@ -62,8 +64,6 @@ private:
     std::uint64_t optional_failures_ = 0;
     /// Lines that are not counted as records, because an error about the file covers them.
     std::uint64_t fragments_ = 0;
-    /// By the options that would accept the records.
-    std::map<std::string, std::uint64_t> contested_by_reading_;
     std::set<std::string_view> noted_zero_values_;
 };
 

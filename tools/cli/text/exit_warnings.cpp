@@ -4,7 +4,6 @@
 #include <string>
 
 #include "cli/text/output.hpp"
-#include "conformance/results/caveats.hpp"
 
 namespace ssbroute::cli {
 
@@ -15,10 +14,6 @@ void warn_of_unclean_exits(conformance::ExitLog const& exits) {
         complain({"--impl " + command, "warning: " + warning.substr(0, end_of_line)});
         std::fputs(warning.substr(end_of_line + 1).c_str(), stderr);
     }
-}
-
-std::string exit_caveat_line(conformance::ExitLog const& exits, std::string const& command) {
-    return exits.warning(command).empty() ? "" : std::string(conformance::unclean_exit_caveat) + "\n";
 }
 
 }  // namespace ssbroute::cli

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <memory>
-#include <numeric>
 #include <set>
 #include <sstream>
 #include <string_view>
@@ -42,6 +41,11 @@ std::string indented(std::string const& text) {
     std::string result = "      ";
     for (char const c : printable(text)) result += c == '\n' ? "\n      " : std::string(1, c);
     return result;
+}
+
+std::string error_tail_text(CaseReport const& one) {
+    return one.error_tail.empty() ? ""
+                                  : fmt::format("    end of standard error:\n{}\n", indented(one.error_tail));
 }
 
 std::string causes_text(Summary const& summary, Styler style) {
@@ -115,7 +119,7 @@ std::string examples_text(Report const& report, Summary const& summary) {
                            report.is_partial ? "" : " Start with --transcribed.");
     // A run that ended early may have missed some of them.
     if (examples == 0 || passing < examples || report.ending != conformance::Ending::complete ||
-        passes(report, summary))
+        summary.tally.passes())
         return "";
     return fmt::format("This run's {} {}.\n", transcribed, inflected(examples, "passes", "all pass"));
 }
@@ -185,15 +189,16 @@ std::string not_asked_text(Report const& report) {
     auto const was_not_asked = [](CaseReport const& one) { return !one.was_asked; };
     auto const first = std::find_if(report.cases.begin(), report.cases.end(), was_not_asked);
     if (first == report.cases.end()) return "";
-    std::string const verdict(id(first->verdict));
+    auto const& last = *std::find_if(report.cases.rbegin(), report.cases.rend(), was_not_asked);
+    std::string const verdict(id(last.verdict));
     std::string why = "was abandoned";
-    for (auto const& seen : first->seen)
+    for (auto const& seen : last.seen)
         if (seen.response.contains(verdict) && seen.response[verdict].is_string())
             why = seen.response[verdict].get<std::string>();
     return fmt::format(
-        "{} {}: the implementation {}\n", styled(verdict, style_of(first->verdict)),
+        "{} {}: the implementation {}\n{}", styled(verdict, style_of(last.verdict)),
         counted(static_cast<std::size_t>(std::count_if(first, report.cases.end(), was_not_asked)), "case"),
-        printable(why));
+        printable(why), error_tail_text(*first));
 }
 
 std::string frequencies_text(Report const& report) {
@@ -230,17 +235,10 @@ std::string failed_checks_text(Report const& report) {
     return fmt::format("; failed {}: {}", failed.size() == 1 ? "check" : "checks", fmt::join(failed, ", "));
 }
 
-std::size_t count_known_failures(Report const& report) {
-    return static_cast<std::size_t>(
-        std::count_if(report.cases.begin(), report.cases.end(), [](CaseReport const& one) {
-            return one.known == conformance::Known::yes && conformance::is_failure(one.verdict);
-        }));
-}
-
 // A recording of SQL Server has no command. Its readings and failures are findings, so they are not abridged.
 bool is_unfinished_router(Report const& report, Summary const& summary) {
     return report.suite == conformance::Suite::decisions && !report.command.empty() &&
-           summary.new_failures + count_known_failures(report) > 0;
+           summary.tally.failures() + summary.tally.known_failures() > 0;
 }
 
 std::string other_answers_text(conformance::ReadingProfile const& profile) {
@@ -272,7 +270,7 @@ std::string server_answers_text(conformance::ReadingProfile const& profile) {
            "conformance/sql_server/README.md.\n";
 }
 
-std::string known_failures_text(Report const& report) {
+std::string known_failures_text(Report const& report, conformance::Tally const& tally) {
     constexpr std::size_t most_shown = 20;
     auto const& lines = report.ratchet;
     std::string text;
@@ -281,15 +279,12 @@ std::string known_failures_text(Report const& report) {
     for (std::size_t i = 0; i < std::min(lines.size(), most_shown); ++i)
         text += "  " + printable(lines[i]) + "\n";
     if (lines.size() > most_shown) text += fmt::format("  and {} more\n", lines.size() - most_shown);
-    if (report.newer_than_known > 0)
+    if (tally.newer_than_list() > 0)
         text += fmt::format(
             "\n{} unsupported cases are newer than the list of known failures; --update-known FILE adds "
             "them\n",
-            report.newer_than_known);
-    auto const is_unlisted_gap = [&](CaseReport const& one) {
-        return one.verdict == Verdict::unsupported && fails(report, one);
-    };
-    if (lines.empty() && std::any_of(report.cases.begin(), report.cases.end(), is_unlisted_gap))
+            tally.newer_than_list());
+    if (lines.empty() && tally.gaps() > 0)
         text += "\nUnsupported cases fail the run; --update-known FILE records them as known failures.\n";
     for (auto const& note : report.notes) text += fmt::format("\nnote: {}\n", printable(note));
     return text;
@@ -306,11 +301,9 @@ std::string case_text(CaseReport const& one) {
     auto const known = one.known == conformance::Known::yes ? " (known)" : "";
     auto passage = is_example(one) ? fmt::format(" (Microsoft's {})", printable(one.transcribes)) : "";
     if (!one.departure.empty()) passage = fmt::format(" ({})", printable(one.departure));
-    auto text = fmt::format("{}{} {}{}\n    {}\n", styled(id(one.verdict), style_of(one.verdict)), known,
-                            styled(printable(one.id), Style::bold), passage, printable(one.explanation));
-    if (!one.error_tail.empty())
-        text += fmt::format("    end of standard error:\n{}\n", indented(one.error_tail));
-    return text;
+    return fmt::format("{}{} {}{}\n    {}\n{}", styled(id(one.verdict), style_of(one.verdict)), known,
+                       styled(printable(one.id), Style::bold), passage, printable(one.explanation),
+                       error_tail_text(one));
 }
 
 std::string readings_text(std::span<conformance::AnyReading const> listed,
@@ -333,14 +326,15 @@ std::string readings_text(std::span<conformance::AnyReading const> listed,
     return "\nInferred readings:\n" + text;
 }
 
-std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
+std::string counts_text(conformance::Identity const& implementation, conformance::Tally const& tally,
                         std::size_t selected) {
-    auto const cases = std::accumulate(counts.begin(), counts.end(), std::size_t{0});
+    auto const cases = tally.cases();
     auto text = fmt::format("\n{} {}: {}", printable(implementation.name), printable(implementation.version),
                             counted(cases, "case"));
-    for (std::size_t i = 0; i < counts.size(); ++i)
-        if (counts[i] > 0) text += fmt::format(", {} {}", counts[i], conformance::verdicts[i]);
-    if (auto const differing = counts[static_cast<std::size_t>(Verdict::differs)]; differing > 0)
+    for (std::size_t i = 0; i < conformance::verdicts.size(); ++i)
+        if (auto const count = tally.count(static_cast<Verdict>(i)); count > 0)
+            text += fmt::format(", {} {}", count, conformance::verdicts[i]);
+    if (auto const differing = tally.count(Verdict::differs); differing > 0)
         text += fmt::format(
             "\noptional cases that differ and tolerated replies: {} (--optional makes them failures)",
             differing);
@@ -348,10 +342,20 @@ std::string counts_text(conformance::Identity const& implementation, conformance
     return text + "\n";
 }
 
-std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
-                        std::size_t cases, std::size_t differing) {
+std::string remarks_text(conformance::Tally const& tally, conformance::ExitLog const& exits,
+                         std::string const& command) {
+    if (!tally.passes())
+        return tally.gaps() > 0 ? "Unsupported cases fail the run; --no-strict accepts them.\n" : "";
+    std::string text;
+    if (!exits.warning(command).empty()) text += fmt::format("{}\n", conformance::unclean_exit_caveat);
+    if (auto const caveat = contested_caveat(tally); !caveat.empty()) text += caveat + "\n";
+    return text;
+}
+
+std::string result_line(conformance::Tally const& tally, conformance::ReadingProfile const& profile) {
+    bool const passed = tally.passes();
     auto text = passed ? styled("passed", Style::good) : styled("failed", Style::bad);
-    if (conformance::is_nothing_tested(cases, unsupported, differing))
+    if (tally.has_tested_nothing())
         text = passed ? styled("nothing tested", Style::open) : text + "; nothing tested";
     std::vector<std::string_view> inconsistent;
     for (auto const& reading : conformance::all_readings)
@@ -359,12 +363,14 @@ std::string result_line(bool passed, conformance::ReadingProfile const& profile,
             inconsistent.push_back(reading.id);
     if (!inconsistent.empty())
         text += fmt::format("; inconsistent readings: {}", fmt::join(inconsistent, ", "));
-    if (unsupported > 0)
-        text += fmt::format("; {} of {} not answered", unsupported, counted(cases, "case was", "cases were"));
+    if (auto const unsupported = tally.count(Verdict::unsupported); unsupported > 0)
+        text += fmt::format("; {} of {} not answered", unsupported,
+                            counted(tally.cases(), "case was", "cases were"));
     return text;
 }
 
 std::string report_text(Report const& report, Summary const& summary) {
+    auto const& tally = summary.tally;
     bool const is_brief = is_unfinished_router(report, summary);
     std::size_t const most_shown = is_brief ? 3 : 20;
     auto text = opening_text(report, summary, styled);
@@ -373,11 +379,11 @@ std::string report_text(Report const& report, Summary const& summary) {
             text += fmt::format("{} {}: {}\n", styled("check failed", Style::bad), check.id,
                                 printable(check.text));
     text += examples_text(report, summary) + cases_text(report, most_shown) + not_asked_text(report) +
-            (is_brief && !passes(report, summary) ? "" : contested_text(report, summary)) +
+            (is_brief && !tally.passes() ? "" : contested_text(report, summary)) +
             unsupported_text(summary, most_shown) + frequencies_text(report) + warnings_text(report);
     text += is_brief ? other_answers_text(summary.profile) : inferred_readings_text(report, summary.profile);
-    text += known_failures_text(report);
-    text += counts_text(report.implementation, summary.by_verdict, report.selected);
+    text += known_failures_text(report, tally);
+    text += counts_text(report.implementation, tally, report.selected);
     if (report.suite == conformance::Suite::timelines)
         text +=
             fmt::format("level: {}\ntiming: {}\n", conformance::level_in_words(report.implementation.level),
@@ -385,15 +391,14 @@ std::string report_text(Report const& report, Summary const& summary) {
     if (auto const parameters = parameters_text(report); !parameters.empty())
         text += fmt::format("declared parameters: {}\n", parameters);
     for (auto const& caveat : pass_caveats(report, summary)) text += caveat + "\n";
-    text += result_line(passes(report, summary), summary.profile, summary.count(Verdict::unsupported),
-                        report.cases.size(), summary.count(Verdict::differs));
+    text += result_line(tally, summary.profile);
     text += failed_checks_text(report);
-    if (auto const known = count_known_failures(report); known > 0)
+    if (auto const known = tally.known_failures(); known > 0)
         text +=
             fmt::format("; {} of {}", known,
                         counted(report.cases.size(), "case is a known failure", "cases are known failures"));
     bool const has_server_outcomes =
-        report.command.empty() && summary.count(Verdict::unsupported) < report.cases.size();
+        report.command.empty() && tally.count(Verdict::unsupported) < report.cases.size();
     return text + "\n" + (has_server_outcomes ? server_answers_text(summary.profile) : "");
 }
 

@@ -28,15 +28,14 @@ std::string case_text(conformance::CaseReport const& one);
 /// Empty if no reading could be inferred.
 std::string readings_text(std::span<conformance::AnyReading const> listed,
                           conformance::ReadingProfile const& profile);
-std::string counts_text(conformance::Identity const& implementation, conformance::VerdictCounts const& counts,
+std::string counts_text(conformance::Identity const& implementation, conformance::Tally const& tally,
                         std::size_t selected);
-/// For the runs whose scenarios no list can name.
-inline constexpr std::string_view no_strict_hint =
-    "Unsupported cases fail the run; --no-strict accepts them.";
+/// The caveats of a pass, or the option that accepts the gaps of a failed run.
+std::string remarks_text(conformance::Tally const& tally, conformance::ExitLog const& exits,
+                         std::string const& command);
 /// `passed` or `failed`, followed by inconsistent readings and the number of unsupported cases. If every case
 /// was unsupported or differs, `nothing tested` replaces `passed`, or follows `failed`.
-std::string result_line(bool passed, conformance::ReadingProfile const& profile, std::size_t unsupported,
-                        std::size_t cases, std::size_t differing = 0);
+std::string result_line(conformance::Tally const& tally, conformance::ReadingProfile const& profile);
 
 /// Shows the progress of a run on a terminal. The line is erased when the function is destroyed.
 std::function<void(conformance::Progress const&)> progress_line(

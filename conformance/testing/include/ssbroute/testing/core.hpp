@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <iosfwd>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -114,6 +115,8 @@ struct TestSubject {
     SuiteOptions options;
 };
 
+struct TalliedCases;
+
 struct TestResult {
     // Empty unless the test fails.
     std::string failure = {};
@@ -123,15 +126,16 @@ struct TestResult {
     int declined = 0;
     int tolerated = 0;
     int known = 0;
-    // The cases that are known failures, or were neither declined nor tolerated.
-    int tested_or_listed = 0;
+    // The cases that a verdict on the whole suite depends on.
+    std::shared_ptr<TalliedCases const> cases = {};
 };
-
-inline constexpr auto nothing_tested =
-    "Nothing was tested, because the router declined the cases. To accept that, list them in known_failures.";
 
 TestResult run_conformance_test(std::string const& case_id, TestSubject const& subject);
 TestResult run_deduplication_test(TestSubject const& subject);
+// Why the suite fails although these tests of it do not. Empty if it does not.
+std::string suite_failure(std::vector<TestResult> const& results);
+// The result of a random test with these verdicts, none of which failed.
+TestResult random_test_result(std::vector<std::string> const& verdict_ids);
 CaseVerdict run_random_scenario(Scenario const& scenario, TestSubject const& subject);
 
 }  // namespace testing_detail

@@ -7,6 +7,7 @@
 #include <ostream>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core.hpp"
 
@@ -29,31 +30,21 @@ inline std::string test_name(::testing::TestParamInfo<std::string> const& info) 
     return name;
 }
 
-// A suite that tested nothing fails, even if it is not strict. `Name` gives each suite its own totals.
+// `Name` gives each suite its own results.
 template <typename Name>
 class ConformanceSuite : public ::testing::TestWithParam<std::string> {
 public:
-    static void SetUpTestSuite() { totals() = {}; }
     static void TearDownTestSuite() {
-        if (totals().has_unexcused_skip && !totals().has_tested) GTEST_FAIL() << nothing_tested;
+        auto const failure = suite_failure(std::exchange(results(), {}));
+        if (!failure.empty()) GTEST_FAIL() << failure;
     }
 
 protected:
-    static void report(TestResult const& result) {
-        if (result.tested_or_listed > 0)
-            totals().has_tested = true;
-        else if (result.declined > 0 && result.failure.empty())
-            totals().has_unexcused_skip = true;
-        report_to_gtest(result);
-    }
+    static void report(TestResult const& result) { report_to_gtest(results().emplace_back(result)); }
 
 private:
-    struct Totals {
-        bool has_tested = false;
-        bool has_unexcused_skip = false;
-    };
-    static Totals& totals() {
-        static Totals of_suite;
+    static std::vector<TestResult>& results() {
+        static std::vector<TestResult> of_suite;
         return of_suite;
     }
 };

@@ -6,6 +6,7 @@
 #include <sstream>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "core.hpp"
 
@@ -27,8 +28,6 @@ namespace testing_detail {
 
 // RapidCheck's default of 100 misses most rare bugs. This many take a second or two.
 inline constexpr int default_random_scenarios = 10000;
-// A random test fails unless the router gets at least one in this many scenarios right.
-inline constexpr int max_scenarios_per_answer = 20;
 
 inline rc::detail::TestParams random_test_params() {
     rc::detail::Configuration defaults = rc::detail::configuration();
@@ -38,44 +37,32 @@ inline rc::detail::TestParams random_test_params() {
 }
 
 inline TestResult run_random_test(std::string const& name, TestSubject const& subject) {
-    TestResult result;
     // With RC_PARAMS=reproduce=..., RapidCheck runs one scenario of each test that failed, and no other test.
     auto const& replayed = rc::detail::configuration().reproduce;
-    if (!replayed.empty() && !replayed.contains(name)) {
-        result.skip_reason = "RC_PARAMS reproduces another test";
-        return result;
-    }
-    int conforming = 0;
+    if (!replayed.empty() && !replayed.contains(name)) return {"", "RC_PARAMS reproduces another test"};
+    std::vector<std::string> verdicts;
     // RapidCheck runs the shrunk scenario once more, and a router that picks at random can pass it then.
     std::string last_failure;
     auto const property = [&] {
         auto one = run_random_scenario(*arbitrary_scenarios(subject.options.optional), subject);
         if (one.failed) last_failure = std::move(one.explanation);
-        if (!last_failure.empty()) return !one.failed;
-        if (one.verdict == "conforms") ++conforming;
-        if (one.verdict == "unsupported") ++result.declined;
-        if (one.verdict == "differs") ++result.tolerated;
-        return true;
+        if (last_failure.empty()) verdicts.push_back(std::move(one.verdict));
+        return !one.failed;
     };
     auto const params = random_test_params();
     auto const checked = rc::detail::checkTestable(property, rc::detail::TestMetadata{name, name}, params);
 
-    auto const scenarios = conforming + result.declined + result.tolerated;
+    auto result = random_test_result(verdicts);
     std::ostringstream failure;
     if (!last_failure.empty())
-        failure << "Random scenario " << scenarios + 1 << " of seed=" << params.seed
+        failure << "Random scenario " << verdicts.size() + 1 << " of seed=" << params.seed
                 << " fails. After shrinking:\n"
                 << last_failure;
     else if (!checked.is<rc::detail::SuccessResult>())
         rc::detail::printResultMessage(checked, failure);
-    else if (replayed.empty() && (conforming == 0 || conforming < scenarios / max_scenarios_per_answer))
-        failure << "Too little was tested: of " << scenarios << " random scenarios, the router declined "
-                << result.declined << " and gave a tolerated reply to " << result.tolerated
-                << ". It must answer at least 1 in " << max_scenarios_per_answer << '.';
+    else if (replayed.empty())
+        return result;
     result.failure = failure.str();
-    if (result.tolerated > 0)
-        result.notes.push_back("tolerated exceptions and drops: " + std::to_string(result.tolerated) +
-                               " (OptionalCases::included makes them failures)");
     return result;
 }
 

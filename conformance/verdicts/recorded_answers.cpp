@@ -1,0 +1,66 @@
+#include "conformance/verdicts/recorded_answers.hpp"
+
+#include <algorithm>
+#include <string_view>
+#include <variant>
+
+#include "conformance/derived/derived_id.hpp"
+#include "conformance/verdicts/profile.hpp"
+
+namespace ssbroute::conformance {
+
+bool AnswerComparison::conflicts_with(CaseStatus const& one) const {
+    for (auto const& evidence : one.evidence)
+        for (auto const& answer : standing)
+            if (evidence.rules_out(answer)) return true;
+    return false;
+}
+
+PartialProfile AnswerComparison::unambiguous() const {
+    Answers preferred = 0;
+    Answers other = 0;
+    for (auto const& one : standing) (one.answers == 0 ? preferred : other) |= one.fixed;
+    return PartialProfile::keeping(preferred ^ other, other);
+}
+
+AnswerComparison compare_answers(RunStatus const& run, KnownFailures const& known,
+                                 std::function<bool(CaseStatus const&)> const& is_listed_as_failing,
+                                 NamesMissingCase const& is_missing) {
+    std::vector<EvidenceOfCase> evidence;
+    std::vector<std::string_view> counted_cases;
+    for (auto const& one : run.cases) {
+        if (!run.is_required(one) || is_failure(one.verdict) || is_listed_as_failing(one)) continue;
+        counted_cases.push_back(one.id);
+        for (auto const& clue : one.evidence) evidence.push_back({std::string(one.id), clue});
+    }
+    auto const profile = derive_profile(evidence);
+    auto const is_refuted = [&](RecordedAnswer const& recorded) {
+        auto const& witness = recorded.shown_by;
+        return witness.empty() || std::count(counted_cases.begin(), counted_cases.end(), witness) > 0 ||
+               is_missing({recorded.line, Verdict::conforms, std::string(original_of(witness))});
+    };
+
+    AnswerComparison result;
+    for (auto const& reading : all_readings) {
+        if (run.declared.fixes(reading)) continue;
+        auto lines = known.answers;
+        std::erase_if(lines, [&](RecordedAnswer const& one) {
+            return !one.answer.fixes(reading) || one.section.value_or(run.suite) != run.suite;
+        });
+        auto const* follows = std::get_if<Follows>(&profile.of(reading));
+        auto const shown = PartialProfile::keeping(reading.mask, profile.followed({}).answers);
+        bool const is_recorded = std::any_of(lines.begin(), lines.end(),
+                                             [&](RecordedAnswer const& one) { return one.answer == shown; });
+        auto const new_line = follows == nullptr || is_recorded ? "" : reading_line(shown, follows->shown_by);
+        if (lines.empty() && follows != nullptr) result.unrecorded.push_back(new_line);
+        for (auto const& one : lines) {
+            if (follows != nullptr && one.answer != shown && (!is_recorded || is_refuted(one)))
+                result.contradicted.push_back({one, new_line, is_refuted(one)});
+            else
+                result.standing.push_back(one.answer);
+        }
+    }
+    return result;
+}
+
+}  // namespace ssbroute::conformance
