@@ -69,6 +69,7 @@ delivery_tests = executable(
         'judge/tests/deliveries_test.cpp',
         'judge/tests/ending_test.cpp',
         'judge/tests/forwarding_test.cpp',
+        'judge/tests/holding_target_test.cpp',
         'judge/tests/indistinguishable_test.cpp',
         'judge/tests/log_merge_test.cpp',
         'judge/tests/mirroring_test.cpp',

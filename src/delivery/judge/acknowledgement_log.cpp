@@ -10,14 +10,14 @@ void AcknowledgementLog::record_departure(LogPosition left) {
 
 void AcknowledgementLog::record_arrival(LogPosition left, UtcTime at) {
     departures_.at(left.at).arrived = at;
-    // An omitted arrival is recorded late, so it need not be the last one.
-    last_arrival_ = std::max(last_arrival_, std::optional(std::pair(at, left)));
+    auto& newest = arrivals_.try_emplace(at, left).first->second;
+    newest = std::max(newest, left);
 }
 
 // Part of ACK-1. An acknowledgement can cover every message that had reached the database when it left.
 bool AcknowledgementLog::covers(LogPosition received, UtcTime since, UtcTime until) const {
-    return last_arrival_ && since <= last_arrival_->first && last_arrival_->first <= until &&
-           received < last_arrival_->second;
+    return std::any_of(arrivals_.lower_bound(since), arrivals_.upper_bound(until),
+                       [&](auto const& arrival) { return received < arrival.second; });
 }
 
 // Part of ACK-1. An acknowledgement that arrived covers only the messages that the sender logged. One that

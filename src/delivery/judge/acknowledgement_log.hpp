@@ -4,8 +4,6 @@
 #include <compare>
 #include <cstddef>
 #include <map>
-#include <optional>
-#include <utility>
 
 #include "delivery/timeline/timeline.hpp"
 
@@ -27,7 +25,7 @@ public:
     /// Records that an acknowledgement reached the sender, and was neither refused nor ignored.
     void record_arrival(LogPosition left, UtcTime at);
 
-    /// Whether the last acknowledgement covers the message, and arrived between `since` and `until`.
+    /// Whether an acknowledgement covers the message, and arrived between `since` and `until`.
     [[nodiscard]] bool covers(LogPosition received, UtcTime since, UtcTime until) const;
     /// Whether an acknowledgement that left by `deadline` may have replaced the message's own.
     /// `acknowledged` is when the sender logged the message as acknowledged, or `never`.
@@ -41,8 +39,8 @@ private:
 
     /// The last departure of each instant.
     std::map<UtcTime, Departure> departures_;
-    /// When the last acknowledgement arrived, and when it had left.
-    std::optional<std::pair<UtcTime, LogPosition>> last_arrival_;
+    /// For each instant at which acknowledgements arrived, when the newest of them had left.
+    std::map<UtcTime, LogPosition> arrivals_;
 };
 
 }  // namespace ssbroute::delivery::judge

@@ -256,6 +256,7 @@ private:
                  time_.generation(table, decision.decided.route, view_)},
                 side,
                 pair[side].accepts,
+                pair[side].address,
                 pair[1 - side].address,
                 decision,
                 view_.version};
@@ -308,6 +309,7 @@ private:
         bool const may_be_held = is_early ||
                                  (logged_ == Logged::no && previous && time_.earliest(at_) <= *previous) ||
                                  state_.doubtful_predecessor(message_, database) != nullptr;
+        bool const may_follow_optional = !may_be_held && state_.optional_predecessor(message_);
         auto const add_step = [&](Kind kind, bool is_permitted, std::string_view reason) {
             auto& candidate = add(kind, Effect::receive, name);
             candidate.step.rules_over_time.insert(RuleOverTime::order_1);
@@ -317,13 +319,20 @@ private:
         std::string_view const again = "the message has already been delivered in this database";
         add_step(Kind::deliver, order_1(is_delivered, is_early) == Received::delivered,
                  is_delivered ? again : "an earlier message has not been delivered in this database");
+        // An event that may have done nothing loses its place once a later reply is delivered.
+        if (receipt == nullptr && message_.sent_by == SentBy::target &&
+            message_.key < state_.side(message_).last_delivered)
+            candidates_.back().broken_rule = {RuleOverTime::order_1,
+                                              "a later message has already been delivered"};
         bool const has_arrived =
             receipt != nullptr && (logged_ == Logged::no || receipt->arrived <= time_.latest(at_));
         add_step(Kind::duplicate, has_arrived, "the message has not arrived in this database before");
-        bool const is_held = order_1(is_delivered, may_be_held) == Received::held;
+        bool const is_held = order_1(is_delivered, may_be_held || may_follow_optional) == Received::held;
         add_step(Kind::hold, is_held,
                  is_delivered ? again : "no earlier message is missing in this database");
-        if (!copies_.origin && is_held) add_discard(Effect::discard);
+        candidates_.back().needs_optional_predecessor = may_follow_optional;
+        if (!copies_.origin && is_held)
+            add_discard(Effect::discard).needs_optional_predecessor = may_follow_optional;
     }
 
     // Under ACK-1, once the conversation is pinned, the initiator need not accept another target's reply.

@@ -52,6 +52,8 @@ struct CandidateStep {
     bool owes_request = false;
     /// A `delay` that no request may accompany (fruitless-request).
     bool ends_request = false;
+    /// The reply is early only if a `send` event that may have done nothing took effect.
+    bool needs_optional_predecessor = false;
     /// The identifier that the conversation keeps if this is the initiator's copy.
     std::optional<BrokerIdentifier> kept = std::nullopt;
     /// Where the step happens, and where a departing copy arrives.

@@ -182,6 +182,13 @@ Outage Chronology::next_outage(InstanceNumber instance, UtcTime from) const {
     return found == outages.end() ? Outage{never(), never()} : *found;
 }
 
+UtcTime Chronology::next_crash(InstanceNumber instance, UtcTime from) const {
+    auto const& outages = outages_[instance];
+    auto const found = std::partition_point(outages.begin(), outages.end(),
+                                            [&](Outage const& one) { return one.down < earliest(from); });
+    return found == outages.end() ? never() : found->down;
+}
+
 std::set<InstanceNumber> Chronology::hosts(DatabaseNumber database, NetworkView view) const {
     return network(view).hosts(database);
 }
@@ -205,6 +212,11 @@ UtcTime Chronology::end_of(Incarnation incarnation) const {
 
 std::size_t Chronology::generation(DatabaseNumber table, std::string const& route, NetworkView view) const {
     return count_before(events_under(route_resets_, std::pair(table, route)), view.version);
+}
+
+bool Chronology::ends_by_alter(DatabaseNumber table, std::string const& route, std::size_t generation) const {
+    auto const event = events_under(route_resets_, std::pair(table, route))[generation];
+    return std::holds_alternative<RouteAltered>(timeline_.events()[event].kind);
 }
 
 std::span<std::size_t const> Chronology::request_ends(InstanceNumber instance,

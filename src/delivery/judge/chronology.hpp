@@ -112,6 +112,9 @@ public:
     // Changes of the network.
     /// The first outage of the instance that is not over before `from`.
     [[nodiscard]] Outage next_outage(InstanceNumber instance, UtcTime from) const;
+    /// When the first outage that begins within the tolerance before `from`, or later, begins. Unlike an
+    /// earlier one, it can lose a copy that the instance had at `from`.
+    [[nodiscard]] UtcTime next_crash(InstanceNumber instance, UtcTime from) const;
     /// Whether the instance is down at some time within the tolerance of the interval.
     [[nodiscard]] bool may_be_down(InstanceNumber instance, UtcTime from, UtcTime to) const {
         return next_outage(instance, earliest(from)).down <= latest(to);
@@ -131,6 +134,9 @@ public:
     /// How often the route has been altered or dropped.
     [[nodiscard]] std::size_t generation(DatabaseNumber table, std::string const& route,
                                          NetworkView view) const;
+    /// Whether a past generation of the route ended because it was altered, rather than dropped.
+    [[nodiscard]] bool ends_by_alter(DatabaseNumber table, std::string const& route,
+                                     std::size_t generation) const;
     [[nodiscard]] std::span<std::size_t const> request_ends(InstanceNumber instance,
                                                             ServiceName const& service) const;
 

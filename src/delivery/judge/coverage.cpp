@@ -19,17 +19,25 @@ std::vector<MessageKey> delivered_messages(Validator const& validator) {
     return keys;
 }
 
-std::optional<EarlyEnd> find_early_end(Validator& validator, std::vector<MessageKey> const& undelivered) {
+std::optional<EarlyEnd> find_early_end(Validator& validator, std::vector<MessageKey> const& delivered,
+                                       std::vector<MessageKey> const& undelivered) {
     auto const& time = validator.chronology();
     auto const end_of_quiet_period =
         time.noticed(start_of_quiet_period(time.timeline())).after_seconds(time.longest_wait() + grace);
-    std::optional<EarlyEnd> result;
+    auto deadlines = validator.steps_due_after_end();
     for (auto const key : undelivered) {
         auto const deadline = validator.delivery_deadline(key);
-        auto const until =
-            std::min(deadline == never() ? end_of_quiet_period : deadline, never().after_seconds(-1));
+        auto const until = deadline == never() ? end_of_quiet_period : deadline;
+        auto& latest = deadlines.try_emplace(key, until).first->second;
+        latest = std::max(latest, until);
+    }
+    std::optional<EarlyEnd> result;
+    for (auto const& [key, deadline] : deadlines) {
+        auto const until = std::min(deadline, never().after_seconds(-1));
         if (until <= time.timeline().end()) continue;
-        if (!result) result = EarlyEnd{time.id_of(key), until};
+        if (!result)
+            result =
+                EarlyEnd{time.id_of(key), until, std::binary_search(delivered.begin(), delivered.end(), key)};
         result->record_until = std::max(result->record_until, until);
     }
     return result;
@@ -55,7 +63,7 @@ Coverage coverage_of(Validator& validator) {
             first_undelivered.push_back(key);
     }
     result.undelivered = result.sent - delivered.size();
-    result.early_end = find_early_end(validator, first_undelivered);
+    result.early_end = find_early_end(validator, delivered, first_undelivered);
     return result;
 }
 

@@ -9,12 +9,14 @@
 
 namespace ssbroute::delivery {
 
-/// The timeline ends before the delivery of an undelivered message can be required.
+/// The timeline ends before the delivery or the acknowledgement of a message can be required.
 struct EarlyEnd {
     /// The first such message.
     std::string message;
-    /// Late enough for the first undelivered message of every side.
+    /// Late enough for every acknowledgement, and for the first undelivered message of every side.
     UtcTime record_until;
+    /// The message lacks only its acknowledgement.
+    bool is_delivered = false;
 };
 
 struct Coverage {

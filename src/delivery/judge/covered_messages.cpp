@@ -3,10 +3,11 @@
 #include <algorithm>
 #include <iterator>
 #include <set>
+#include <vector>
 
 #include "delivery/judge/candidate_steps.hpp"
 #include "delivery/judge/effects.hpp"
-#include "delivery/judge/omitted_arrivals.hpp"
+#include "delivery/judge/obligations.hpp"
 
 namespace ssbroute::delivery::judge {
 namespace {
@@ -18,9 +19,9 @@ public:
 
     bool finds_acknowledgement() {
         if (message_.receipts.empty()) return false;
-        if (last_one_covers()) return true;
+        if (is_covered_by_past_arrival()) return true;
         // The sender may log the covered messages before the acknowledgement's own step, or omit that step.
-        for (auto& [place, keys] : state_.side(message_).acknowledgement_index) {
+        for (auto& [place, keys] : state_.acknowledgements(message_).index) {
             auto const& [origin, at] = place;
             // An acknowledgement within one instance arrives in its first step.
             bool const is_here = origin ? state_.may_be_at(*origin, instance_, at_) : at == instance_;
@@ -33,7 +34,13 @@ private:
     // Removes the messages whose acknowledgements are gone, so that no later search visits them.
     bool finds_among(std::set<MessageKey>& keys, std::optional<DatabaseNumber> origin) const {
         for (auto key = keys.begin(); key != keys.end();) {
-            auto& other = state_.messages.at(*key);
+            // A rollback can remove a message that is in the index.
+            auto const found = state_.messages.find(*key);
+            if (found == state_.messages.end()) {
+                key = keys.erase(key);
+                continue;
+            }
+            auto& other = found->second;
             bool is_gone = true;
             for (auto& copies : other.copies) {
                 if (copies.part != Part::acknowledgement || copies.origin != origin ||
@@ -53,8 +60,8 @@ private:
         return false;
     }
 
-    [[nodiscard]] bool last_one_covers() const {
-        auto& logs = state_.side(message_).acknowledgements;
+    [[nodiscard]] bool is_covered_by_past_arrival() const {
+        auto& logs = state_.acknowledgements(message_).logs;
         auto const latest = state_.chronology.latest(at_);
         return std::any_of(message_.receipts.begin(), message_.receipts.end(), [&](Receipt const& one) {
             return one.arrived <= latest &&
@@ -70,8 +77,29 @@ private:
 
     bool arrives_and_covers(MessageRecord& other, Copies& copies) const {
         if (!copies.exists_by(state_.chronology.latest(at_))) return false;
-        record_acknowledgement_arrival(state_, other, candidate_steps(state_, other, copies, instance_, at_));
-        return last_one_covers();
+        auto candidates = candidate_steps(state_, other, copies, instance_, at_);
+        std::erase_if(candidates, [&](CandidateStep const& one) { return !covers(one); });
+        if (candidates.empty()) return false;
+        record_acknowledgement_arrival(state_, other, candidates);
+        require_pin(other, candidates);
+        return true;
+    }
+
+    [[nodiscard]] bool covers(CandidateStep const& arrival) const {
+        auto const* receipt = message_.receipt(arrival.header.acknowledger);
+        return !arrival.broken_rule && confirms_delivery(arrival.step) && receipt != nullptr &&
+               LogPosition{receipt->arrived, receipt->step} < departure_of(state_, arrival);
+    }
+
+    // Part of ACK-1. Covering a message neither replaces nor postpones the acknowledgement's own `pin`.
+    void require_pin(MessageRecord const& other, std::vector<CandidateStep> const& arrivals) const {
+        if (missing_pin(state_, message_) ||
+            !std::all_of(arrivals.begin(), arrivals.end(),
+                         [](CandidateStep const& one) { return one.step.kind == ObservationKind::pin; }))
+            return;
+        state_.conversation(message_).due_pin =
+            DuePin{instance_, step_for(state_, other, instance_, arrivals.front().step),
+                   message_.receipts.size() > 1};
     }
 
     HistoryState& state_;
@@ -82,12 +110,10 @@ private:
 
 }  // namespace
 
-bool is_covered(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime at) {
-    CoverSearch search(state, message, instance, at);
-    if (search.finds_acknowledgement()) return true;
-    for (InstanceNumber host = 0; host < state.chronology.timeline().instances().size(); ++host)
-        for (auto& copies : message.copies) assume_arrival(state, message, copies, host, at);
-    return search.finds_acknowledgement();
+bool accept_as_covered(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime at) {
+    if (!CoverSearch(state, message, instance, at).finds_acknowledgement()) return false;
+    record_acknowledged(state, message, at);
+    return true;
 }
 
 }  // namespace ssbroute::delivery::judge

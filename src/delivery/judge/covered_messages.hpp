@@ -5,9 +5,8 @@
 
 namespace ssbroute::delivery::judge {
 
-/// Whether an acknowledgement reaches the sender's `instance` at that time, and covers the message. That can
-/// be the message's own, whose `pin` is then still due. Infers the message's arrival if the history omitted
-/// it.
-bool is_covered(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime at);
+/// Records the message as acknowledged if an acknowledgement that covers it reaches the sender's `instance`
+/// at that time. That can be the message's own. Its `pin`, if it has one, is then due promptly.
+bool accept_as_covered(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime at);
 
 }  // namespace ssbroute::delivery::judge

@@ -50,6 +50,7 @@ public:
             if (!violation) receivers.insert(database);
         }
         if (receivers.empty()) return violation;
+        if (auto late = check_lateness(*key, step.at)) return late;
         record(*key, receivers, step.at);
         return std::nullopt;
     }
@@ -196,7 +197,9 @@ private:
 
     std::optional<Violation> check_route(MessageKey key, Incarnation database, UtcTime at) {
         auto const& send = time_.send(key);
+        bool meets_forward_limit = false;
         auto const can_reach = [&](Paths const& from) {
+            meets_forward_limit = meets_forward_limit || from.meets_forward_limit;
             return from.can_reach(database, phase_of(key.event), phase_at(time_.latest(at)));
         };
         if (send.sent_by == SentBy::initiator) {
@@ -210,6 +213,11 @@ private:
             for (auto const target : from)
                 if (can_reach(return_paths(send.conversation, target))) return std::nullopt;
         }
+        if (meets_forward_limit)
+            return Violation{
+                {id(RuleOverTime::loop_2), id(Rule::send_1), id(Rule::forward_2)},
+                "no permitted path within the forward limit has led to this database since the message "
+                "was sent"};
         return Violation{{id(Rule::send_1), id(Rule::forward_2)},
                          "no permitted path has led to this database since the message was sent"};
     }
@@ -266,21 +274,64 @@ private:
 
     // ---- required deliveries
 
-    // Only the first undelivered message of a side can be required, because the others wait for it.
-    // Returns that message and its deadline, which can be after the timeline's end.
-    std::optional<std::pair<MessageKey, UtcTime>> next_required(std::size_t conversation, SentBy side) {
+    // The times at which a required message is missing, and at which its delivery is late.
+    struct Deadline {
+        UtcTime missing = never();
+        UtcTime late = never();
+    };
+
+    [[nodiscard]] std::optional<MessageKey> last_delivered(std::size_t conversation, SentBy side) const {
         std::optional<MessageKey> last;
         for (auto one = last_delivered_.lower_bound({conversation, side, Incarnation{}});
              one != last_delivered_.end() && std::get<0>(one->first) == conversation &&
              std::get<1>(one->first) == side;
              ++one)
             last = std::max(last, std::optional(one->second.message));
+        return last;
+    }
+
+    // The paths of the side's messages, or null if none of them can be required.
+    Paths const* required_paths(std::size_t conversation, SentBy side, std::vector<Target> const& all) {
+        if (all.empty() || (side == SentBy::target && all.size() > 1)) return nullptr;
+        return side == SentBy::initiator ? &outward_paths(conversation)
+                                         : &return_paths(conversation, all.front());
+    }
+
+    // Only the first undelivered message of a side can be required, because the others wait for it.
+    // Returns that message and its deadline, which can be after the timeline's end.
+    std::optional<std::pair<MessageKey, UtcTime>> next_required(std::size_t conversation, SentBy side) {
+        auto const last = last_delivered(conversation, side);
         auto const key = first_sent_after(conversation, side, last);
         auto const all = key ? targets(conversation) : std::vector<Target>();
-        if (all.empty() || (side == SentBy::target && all.size() > 1)) return std::nullopt;
-        auto const due = deadline(*key, last, all);
+        auto const* paths = required_paths(conversation, side, all);
+        if (paths == nullptr) return std::nullopt;
+        auto const due = deadline(*key, last, all, *paths, paths->at_end).missing;
         if (due == never() || may_have_ended(conversation, all, due)) return std::nullopt;
         return std::pair(*key, due);
+    }
+
+    // Part of ACK-1. A delivery is late if a whole quiet period without a forwarder has passed before it.
+    std::optional<Violation> check_lateness(MessageKey key, UtcTime at) {
+        auto const& send = time_.send(key);
+        auto const sent = time_.time_of(key.event);
+        auto const last = last_delivered(send.conversation, send.sent_by);
+        if (at <= sent.after_seconds(grace) || key <= last) return std::nullopt;
+        auto const all = targets(send.conversation);
+        auto const* paths = required_paths(send.conversation, send.sent_by, all);
+        if (paths == nullptr) return std::nullopt;
+        auto period = std::partition_point(paths->earlier.begin(), paths->earlier.end(),
+                                           [&](Guarantees const& one) { return one.until <= sent; });
+        for (;; ++period) {
+            bool const is_last = period == paths->earlier.end();
+            auto const& known = is_last ? paths->at_end : *period;
+            auto const due = deadline(key, last, all, *paths, known).late;
+            // The last attempt and the flight can each take the tolerance.
+            auto const limit = time_.latest(time_.latest(due));
+            if (limit < std::min(at, known.until) && !may_have_ended(send.conversation, all, due))
+                return Violation{{id(RuleOverTime::ack_1)},
+                                 fmt::format("the path worked, so the delivery was due by {}", due.text())};
+            if (is_last || at <= known.until) return std::nullopt;
+        }
     }
 
     std::optional<Violation> missing_delivery(std::size_t conversation, SentBy side) {
@@ -299,52 +350,57 @@ private:
                            Part::message, ObservationKind::deliver, place.database}}};
     }
 
-    // When the message must have been delivered, or `never`. `last` is the side's last delivered message.
-    UtcTime deadline(MessageKey key, std::optional<MessageKey> last, std::vector<Target> const& all) {
+    // `last` is the side's last delivered message, and `own` is one period of the side's `paths`.
+    Deadline deadline(MessageKey key, std::optional<MessageKey> last, std::vector<Target> const& all,
+                      Paths const& paths, Guarantees const& own) {
         auto const& send = time_.send(key);
         auto const& parameters = time_.timeline().parameters();
         auto const begin = first_phase(send.conversation);
-        auto const& own = send.sent_by == SentBy::initiator ? outward_paths(send.conversation)
-                                                            : return_paths(send.conversation, all.front());
         // An earlier reply may have been sent and lost without a trace, which would block this one.
         auto const since =
             send.sent_by == SentBy::initiator ? phase_of(key.event) : (last ? phase_of(last->event) : begin);
-        if (since < own.never_dropped_from) return never();
+        if (since < own.never_dropped_from) return {};
         auto const sent = time_.time_of(key.event);
         // Until its predecessor is delivered, the receiver may discard every copy in transit (ORDER-1).
         auto const in_order_from = last ? last_delivery_times_.at({send.conversation, send.sent_by}) : sent;
         bool const may_overtake = last && time_.earliest(sent) <= in_order_from;
         bool const may_arrive_early =
             may_overtake && (begin < own.works_from || since < own.never_remote_from);
-        bool const may_be_lost = may_meet_failure(own, key, last);
+        bool const may_be_lost = may_meet_failure(paths, key, last);
         if (parameters.resend_after.empty() && (since < own.lossless_from || may_arrive_early || may_be_lost))
-            return never();
+            return {};
         if (begin < own.never_delayed_from && time_.has_dynamic_routing() &&
             profile_.answer<WaitingForARequest>() == WaitingForARequest::request_end)
-            return never();
+            return {};
 
-        bool const may_need_resend = !parameters.resend_after.empty() && (may_be_lost || may_overtake);
         auto works_from = own.works_from;
+        auto direct_from = own.never_forwarded_from;
         auto wait = time_.longest_wait() + grace;
-        if (all.size() > 1 && last) {
+        bool const needs_pin = all.size() > 1 && last;
+        if (needs_pin) {
             // The message may be held by a target that lacks its predecessor, until a pin redirects it.
             if (parameters.resend_after.empty() || parameters.acknowledgements != Acknowledgements::at_once ||
                 begin < own.never_local_from || begin < own.never_dropped_from)
-                return never();
+                return {};
             for (auto const target : all) {
-                if (!time_.timeline().after(0).identifier(target.side.database, target.instance))
-                    return never();
-                works_from = std::max(works_from, return_paths(send.conversation, target).works_from);
+                if (!time_.timeline().after(0).identifier(target.side.database, target.instance)) return {};
+                auto const& back = return_paths(send.conversation, target).at_end;
+                works_from = std::max(works_from, back.works_from);
+                direct_from = std::max(direct_from, back.never_forwarded_from);
             }
             wait *= 2;
-        } else if (std::max(works_from, own.lossless_from) <= begin && !may_need_resend &&
-                   time_.noticed(time_.phases()[works_from].begin) <= sent) {
-            return sent;
         }
-        // A route can expire after the timeline's end, but no path is known to work in such a phase.
-        if (works_from > phase_at(time_.timeline().end())) return never();
-        return std::max({sent, in_order_from, time_.noticed(time_.phases()[works_from].begin)})
-            .after_seconds(wait);
+        auto const end_of_quiet_period = [&](std::size_t phase) {
+            // A route can expire after the timeline's end, but no path is known to work in such a phase.
+            if (phase > phase_at(time_.timeline().end())) return never();
+            return std::max({sent, in_order_from, time_.noticed(time_.phases()[phase].begin)})
+                .after_seconds(wait);
+        };
+        bool const may_need_resend = !parameters.resend_after.empty() && (may_be_lost || may_overtake);
+        bool const is_immediate = !needs_pin && std::max(works_from, own.lossless_from) <= begin &&
+                                  !may_need_resend && time_.noticed(time_.phases()[works_from].begin) <= sent;
+        return {is_immediate ? sent : end_of_quiet_period(works_from),
+                end_of_quiet_period(std::max(works_from, direct_from))};
     }
 
     // Whether a message after `last`, up to `key`, can leave on a connection that is dead or about to fail.

@@ -77,12 +77,6 @@ bool may_answer_local_resend(HistoryState const& state, MessageRecord const& mes
            at.after_seconds(-grace) <= message.acknowledged_at;
 }
 
-// When the candidate's acknowledgement left its database, or leaves it in this step.
-LogPosition departure_of(HistoryState const& state, CandidateStep const& candidate) {
-    return candidate.copies->origin ? LogPosition{candidate.step.at, state.step_number}
-                                    : candidate.header.left;
-}
-
 class StepRecorder {
 public:
     StepRecorder(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
@@ -131,6 +125,9 @@ private:
         for (auto const& one : candidates_) result.push_back({one.view.version, step_.at});
         return result;
     }
+    [[nodiscard]] bool is_step_certain() const {
+        return logged_ == Logged::yes || (was_fresh_ && !may_be_lost_);
+    }
     [[nodiscard]] bool is_delay() const {
         return step_.kind == ObservationKind::delay || step_.kind == ObservationKind::request_route;
     }
@@ -152,7 +149,7 @@ private:
         if (copies_.part != Part::acknowledgement) return;
         for (auto const& one : candidates_)
             if (one.copies->origin)
-                state_.side(message_).acknowledgements[one.header.acknowledger].record_departure(
+                state_.acknowledgements(message_).logs[one.header.acknowledger].record_departure(
                     departure_of(state_, one));
     }
 
@@ -204,8 +201,11 @@ private:
             version = std::min(version, one.partner ? one.partner->version : one.view.version);
         for (auto const& one : candidates_) {
             if (!one.partner) continue;
-            if (one.effect == Effect::depart)
+            if (one.effect == Effect::depart) {
                 state_.partners.record_send(*one.partner, {version, step_.at}, is_certain);
+                state_.partners.open_query(*one.partner, one.partner->other, {message_.key, copies_.part},
+                                           one.copies->created);
+            }
             if (one.effect == Effect::receive_claim) state_.partners.record_claim(*one.partner);
             if (one.effect == Effect::fail) state_.partners.record_failure(*one.partner, step_.at);
         }
@@ -265,6 +265,7 @@ private:
         for (auto const& one : candidates_)
             if (one.copies != &copies_) relax_obligations(*one.copies);
         record_load();
+        add_optional_predecessor();
         consume();
         switch (candidate_.effect) {
             case Effect::depart: depart(); break;
@@ -273,6 +274,13 @@ private:
             case Effect::end_with_error: end_with_error(); break;
             default: record_loss(); break;
         }
+    }
+
+    // If nothing else explains why a reply is early, the `send` event before it took effect.
+    void add_optional_predecessor() {
+        if (is_step_certain() && all([](CandidateStep const& one) { return one.needs_optional_predecessor; }))
+            state_.add_message(state_.optional_predecessor(message_).value(), message_.sender,
+                               message_.sent_at);
     }
 
     // FORWARD-2 limits a forwarder's discards, both of one message and of all of them.
@@ -388,7 +396,7 @@ private:
     void receive() {
         bool const is_certain =
             all([&](CandidateStep const& one) { return one.database == candidate_.database; }) &&
-            (logged_ == Logged::yes || (was_fresh_ && !may_be_lost_));
+            is_step_certain();
         std::vector<Incarnation> databases;
         for (auto const& one : candidates_)
             if (std::find(databases.begin(), databases.end(), one.database) == databases.end())
@@ -411,6 +419,7 @@ private:
         if (step_.kind == ObservationKind::deliver && logged_ == Logged::yes) {
             known->is_delivery_in_doubt = is_one_of_several && !known->delivered;
             known->delivered = step_.at;
+            state_.side(message_).last_delivered = message_.key;
         }
         if (step_.kind == ObservationKind::hold && !is_one_of_several) {
             retract_doubtful_delivery(&*known);
@@ -439,14 +448,18 @@ private:
         auto const known = std::find_if(targets.begin(), targets.end(), [&](Target const& one) {
             return one.receipt.database == receipt.database;
         });
+        Target target{receipt, message_.key.event};
+        if (step_.kind == ObservationKind::deliver) target.first_delivery = {receipt, message_.key.event};
         if (known != targets.end()) {
+            if (!known->first_delivery) known->first_delivery = target.first_delivery;
             if (known->receipt.arrived <= receipt.arrived) return;
+            target.first_delivery = known->first_delivery;
             targets.erase(known);
         }
         auto const later = std::find_if(targets.begin(), targets.end(), [&](Target const& one) {
             return receipt.arrived < one.receipt.arrived;
         });
-        targets.insert(later, {receipt, message_.key.event});
+        targets.insert(later, target);
     }
 
     void acknowledge() {
@@ -459,6 +472,9 @@ private:
         if (candidate_.step.kind == ObservationKind::pin) {
             conversation.pin.acknowledge(candidate_.header.acknowledged_as, SecondAcknowledgement::ignored);
             identify({conversation.pin.carried()});
+            if (auto& due = conversation.due_pin;
+                due && (due->is_ambiguous || due->step.object == step_.object))
+                due.reset();
         }
         record_acknowledgement_arrival(state_, message_, candidates_);
         record_acknowledged(state_, message_, step_.at);
@@ -485,6 +501,11 @@ private:
 
 }  // namespace
 
+LogPosition departure_of(HistoryState const& state, CandidateStep const& candidate) {
+    return candidate.copies->origin ? LogPosition{candidate.step.at, state.step_number}
+                                    : candidate.header.left;
+}
+
 void record_step(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
                  Observation const& step, Logged logged) {
     StepRecorder(state, message, candidates, step, logged).record();
@@ -495,7 +516,7 @@ void record_acknowledgement_arrival(HistoryState& state, MessageRecord const& me
     for (auto const& one : candidates) {
         bool const counts = confirms_delivery(one.step);
         if (!counts || one.broken_rule) continue;
-        auto& log = state.side(message).acknowledgements[one.header.acknowledger];
+        auto& log = state.acknowledgements(message).logs[one.header.acknowledger];
         auto const left = departure_of(state, one);
         if (one.copies->origin) log.record_departure(left);
         log.record_arrival(left, one.step.at);
@@ -522,6 +543,7 @@ void record_release(HistoryState& state, MessageRecord& message, Incarnation dat
     for (auto& receipt : message.receipts) {
         if (receipt.database != database) continue;
         receipt.delivered = view.now;
+        state.side(message).last_delivered = message.key;
         if (state.parameters().acknowledgements == Acknowledgements::at_once)
             create_spare(state, message, receipt, {view},
                          state.chronology.after_grace(database.database, state.chronology.latest(view.now)));

@@ -14,6 +14,9 @@ namespace ssbroute::delivery::judge {
 void record_step(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
                  Observation const& step, Logged logged);
 
+/// When the candidate's acknowledgement left its database, or leaves it in this step.
+LogPosition departure_of(HistoryState const& state, CandidateStep const& candidate);
+
 /// Records that an acknowledgement of the message reaches the sender, for each of the candidates that is an
 /// `acknowledge` or `pin` step. It can then cover other messages. No copy is consumed.
 void record_acknowledgement_arrival(HistoryState& state, MessageRecord const& message,

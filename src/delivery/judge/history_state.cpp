@@ -5,6 +5,12 @@
 
 namespace ssbroute::delivery::judge {
 
+std::size_t Copies::count_fresh() const {
+    std::size_t count = 0;
+    for (auto const& one : fresh) count += one.second;
+    return count;
+}
+
 void Copies::add(Header const& header) {
     auto const same = std::find_if(headers.begin(), headers.end(), [&](Header const& one) {
         return one.identifier == header.identifier && one.acknowledger == header.acknowledger &&
@@ -73,6 +79,19 @@ bool HistoryState::follows_any(Receipt const& receipt, std::vector<Receipt> cons
     });
 }
 
+// Part of ORDER-1. A target that has only held messages has nothing to reply to, so its `send` event may do
+// nothing.
+bool HistoryState::has_received(Target const& target, std::size_t event) const {
+    if (!target.first_delivery) return false;
+    auto const& [delivery, send_event] = *target.first_delivery;
+    return delivery.step == target.receipt.step || precedes(delivery, send_event, event);
+}
+
+bool HistoryState::is_mentioned(std::size_t event) const {
+    auto const next = messages.lower_bound({event, 1});
+    return next != messages.end() && next->first.event == event;
+}
+
 Senders HistoryState::senders(MessageKey key) const {
     auto const& send = chronology.send(key);
     if (send.sent_by == SentBy::initiator)
@@ -82,7 +101,9 @@ Senders HistoryState::senders(MessageKey key) const {
     auto const at = chronology.time_of(key.event);
     Senders result;
     std::vector<Receipt> certain;
-    for (auto const& [receipt, event] : conversations_[send.conversation].targets) {
+    bool have_all_received = true;
+    for (auto const& target : conversations_[send.conversation].targets) {
+        auto const& receipt = target.receipt;
         if (!chronology.may_send(key, receipt.database.database) || follows_any(receipt, certain)) continue;
         if (receipt.database < chronology.incarnation(receipt.database.database, {key.event, at})) continue;
         auto const end = end_of_target(send.conversation, receipt.database);
@@ -92,9 +113,11 @@ Senders HistoryState::senders(MessageKey key) const {
             continue;
         }
         result.possible.emplace_back(receipt.database, receipt.at);
-        if (precedes(receipt, event, key.event) && chronology.latest(at) < end) certain.push_back(receipt);
+        have_all_received = have_all_received && has_received(target, key.event);
+        if (precedes(receipt, target.event, key.event) && chronology.latest(at) < end)
+            certain.push_back(receipt);
     }
-    result.is_certain = !certain.empty();
+    result.is_certain = !certain.empty() && (have_all_received || is_mentioned(key.event));
     return result;
 }
 
@@ -102,12 +125,14 @@ MessageRecord& HistoryState::add_message(MessageKey key, Incarnation sender, Ins
     auto const& send = chronology.send(key);
     auto& message =
         messages.emplace(key, MessageRecord{key, send.conversation, send.sent_by, sender, at}).first->second;
+    added_.push_back(key);
     auto const sent = chronology.time_of(key.event);
     prepare_copies(message, Part::message, sender.database, at, sent).fresh[sent] = 1;
     return message;
 }
 
-std::optional<MessageKey> HistoryState::predecessor(MessageRecord const& message) const {
+std::optional<MessageKey> HistoryState::find_predecessor(MessageRecord const& message,
+                                                         bool counts_optional) const {
     if (message.key.number > 1) {
         // If a target's side ends during an event, the next target sends the rest.
         MessageKey const key{message.key.event, message.key.number - 1};
@@ -125,13 +150,19 @@ std::optional<MessageKey> HistoryState::predecessor(MessageRecord const& message
         auto const from = senders(key);
         // A refused target that sends this message had not ended at the earlier event either.
         if (!from.refused.empty() && from.refused.front().first == message.sender) return key;
-        if (!from.is_certain) continue;
+        if (from.possible.empty() || !(from.is_certain || counts_optional)) continue;
         // Of the same targets, the same one was reached first for both events.
         if (from.possible.size() == 1 ? from.possible.front().first == message.sender
                                       : from.possible == senders(message.key).possible)
             return key;
     }
     return std::nullopt;
+}
+
+std::optional<MessageKey> HistoryState::optional_predecessor(MessageRecord const& message) const {
+    if (message.sent_by == SentBy::initiator) return std::nullopt;
+    auto const key = find_predecessor(message, true);
+    return key == predecessor(message) ? std::nullopt : key;
 }
 
 std::optional<UtcTime> HistoryState::predecessor_delivered(MessageRecord const& message,
@@ -172,7 +203,7 @@ UtcTime HistoryState::end_of_target(std::size_t conversation, Incarnation target
 bool HistoryState::may_reject(MessageKey reply, InstanceNumber instance, UtcTime at) const {
     auto const conversation = chronology.send(reply).conversation;
     auto end = never();
-    for (auto const& [receipt, event] : conversations_[conversation].targets)
+    for (auto const& [receipt, event, first_delivery] : conversations_[conversation].targets)
         if (chronology.may_send(reply, receipt.database.database) &&
             may_be_at(receipt.database.database, instance, at))
             end = std::min({end, end_of(conversation), end_of_target(conversation, receipt.database)});
@@ -193,7 +224,7 @@ UtcTime HistoryState::end_of_receiver(MessageRecord const& message, Incarnation 
 
 Copies& HistoryState::prepare_copies(MessageRecord& message, Part part, std::optional<DatabaseNumber> origin,
                                      InstanceNumber at, UtcTime now) {
-    if (part == Part::acknowledgement) side(message).acknowledgement_index[{origin, at}].insert(message.key);
+    if (part == Part::acknowledgement) acknowledgements(message).index[{origin, at}].insert(message.key);
     auto& copies = message.copies_at(part, origin, at);
     if (copies.is_empty()) copies.headers.clear();
     copies.created = copies.is_empty() ? now : std::min(copies.created, now);
@@ -240,6 +271,25 @@ bool HistoryState::guarantees_progress(MessageRecord const& message, Copies cons
             }
     }
     return true;
+}
+
+Transaction::Transaction(HistoryState& state, MessageRecord const& message)
+    : state_(state),
+      messages_{message},
+      conversation_(state.conversation(message)),
+      added_(state.added_.size()),
+      matches_early_(state.matches_early) {
+    if (auto const key = state.predecessor(message); key && state.messages.contains(*key))
+        messages_.push_back(state.messages.at(*key));
+}
+
+Transaction::~Transaction() {
+    if (is_committed_) return;
+    state_.matches_early = matches_early_;
+    state_.conversation(messages_.front()) = std::move(conversation_);
+    for (auto& saved : messages_) state_.messages.find(saved.key)->second = std::move(saved);
+    for (; state_.added_.size() > added_; state_.added_.pop_back())
+        state_.messages.erase(state_.added_.back());
 }
 
 }  // namespace ssbroute::delivery::judge

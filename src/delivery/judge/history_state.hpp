@@ -8,6 +8,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -98,6 +99,7 @@ struct Copies {
     [[nodiscard]] bool may_oldest_be_lost() const {
         return !fresh.empty() && possibly_lost.contains(fresh.begin()->first);
     }
+    [[nodiscard]] std::size_t count_fresh() const;
     void add(Header const& header);
     void remove_oldest_fresh();
     void remove_lapsed(UtcTime now);
@@ -161,13 +163,18 @@ struct SideRecord {
     bool has_error = false;
     /// When it first gave up a message after the lifetime.
     UtcTime expired_at = never();
-    /// The acknowledgements of its messages, by the database that sent them.
-    std::map<Incarnation, AcknowledgementLog> acknowledgements = {};
-    /// The messages that may have a copy of an acknowledgement, by the `origin` and `at` that it began with.
-    std::map<std::pair<std::optional<DatabaseNumber>, InstanceNumber>, std::set<MessageKey>>
-        acknowledgement_index = {};
+    /// Its last message that has been delivered.
+    std::optional<MessageKey> last_delivered = std::nullopt;
 
     [[nodiscard]] bool may_be_delayed() const { return delayed_at || delayed_messages > 0; }
+};
+
+/// The acknowledgements of one side's messages.
+struct SideAcknowledgements {
+    /// By the database that sent them.
+    std::map<Incarnation, AcknowledgementLog> logs = {};
+    /// The messages that may have a copy of an acknowledgement, by the `origin` and `at` that it began with.
+    std::map<std::pair<std::optional<DatabaseNumber>, InstanceNumber>, std::set<MessageKey>> index = {};
 };
 
 /// A database that a message of the initiator has reached.
@@ -175,6 +182,16 @@ struct Target {
     Receipt receipt;
     /// The event that sent that message.
     std::size_t event;
+    /// The same for the first message that was delivered there.
+    std::optional<std::pair<Receipt, std::size_t>> first_delivery = std::nullopt;
+};
+
+/// The `pin` step of an acknowledgement that has already covered a message.
+struct DuePin {
+    InstanceNumber at;
+    Observation step;
+    /// The covered message has reached several targets, so another one may pin instead.
+    bool is_ambiguous;
 };
 
 struct ConversationRecord {
@@ -182,6 +199,7 @@ struct ConversationRecord {
     std::vector<std::optional<BrokerIdentifier>> identifiers;
     UtcTime identified_at;
     ConversationIdentifier pin = {};
+    std::optional<DuePin> due_pin = std::nullopt;
     /// In the order in which they were reached.
     std::vector<Target> targets = {};
     std::map<Incarnation, UtcTime> refused = {};
@@ -212,6 +230,9 @@ public:
     SideRecord& side(MessageRecord const& message) {
         return conversation(message).sides[{message.sent_by, message.sender}];
     }
+    SideAcknowledgements& acknowledgements(MessageRecord const& message) {
+        return acknowledgements_[{message.conversation, message.sent_by, message.sender}];
+    }
     [[nodiscard]] Dialog const& dialog(MessageRecord const& message) const {
         return chronology.dialog(message.conversation);
     }
@@ -221,8 +242,15 @@ public:
     [[nodiscard]] Senders senders(MessageKey key) const;
     /// Records the message, with the sender's fresh copy.
     MessageRecord& add_message(MessageKey key, Incarnation sender, InstanceNumber at);
-    /// The message that the same side sent before this one in the conversation.
-    [[nodiscard]] std::optional<MessageKey> predecessor(MessageRecord const& message) const;
+    /// Whether the history has mentioned a message of the `send` event.
+    [[nodiscard]] bool is_mentioned(std::size_t event) const;
+    /// The message that the same side sent before this one in the conversation. A `send` event that may have
+    /// done nothing is skipped.
+    [[nodiscard]] std::optional<MessageKey> predecessor(MessageRecord const& message) const {
+        return find_predecessor(message, false);
+    }
+    /// The last message of such an event, if it would be the predecessor.
+    [[nodiscard]] std::optional<MessageKey> optional_predecessor(MessageRecord const& message) const;
     /// When the predecessor was delivered in the database: `never` if it was not, nothing if there is none.
     [[nodiscard]] std::optional<UtcTime> predecessor_delivered(MessageRecord const& message,
                                                                Incarnation database) const;
@@ -272,9 +300,41 @@ public:
     std::size_t step_number = 0;
     /// The messages that the history has mentioned.
     std::map<MessageKey, MessageRecord> messages;
+    /// For each message, the latest deadline of a missing step that is due after the timeline's end.
+    std::map<MessageKey, UtcTime> due_after_end;
 
 private:
+    friend class Transaction;
+
+    [[nodiscard]] std::optional<MessageKey> find_predecessor(MessageRecord const& message,
+                                                             bool counts_optional) const;
+    [[nodiscard]] bool has_received(Target const& target, std::size_t event) const;
+
     std::vector<ConversationRecord> conversations_;
+    std::map<std::tuple<std::size_t, SentBy, Incarnation>, SideAcknowledgements> acknowledgements_;
+    // The keys of `messages`, in the order in which they were added.
+    std::vector<MessageKey> added_;
+};
+
+/// Undoes the steps that were inferred for a message, unless `commit` is called. Its cost does not grow with
+/// the history, because an omitted step changes only its message, the predecessor and the conversation, and
+/// may add messages. References into those records do not survive a rollback.
+class Transaction {
+public:
+    Transaction(HistoryState& state, MessageRecord const& message);
+    Transaction(Transaction const&) = delete;
+    Transaction& operator=(Transaction const&) = delete;
+    ~Transaction();
+
+    void commit() { is_committed_ = true; }
+
+private:
+    HistoryState& state_;
+    std::vector<MessageRecord> messages_;
+    ConversationRecord conversation_;
+    std::size_t added_;
+    bool matches_early_;
+    bool is_committed_ = false;
 };
 
 }  // namespace ssbroute::delivery::judge

@@ -148,7 +148,7 @@ TEST(JudgeTest, RequiresDeliveryExactlyOnceAndInOrder) {
                                      sends(0, "m"),
                                      {at(1), InstanceReach{1, Reach::up}},
                                      sends(2, "n"),
-                                     {at(9), Advance{}}};
+                                     {at(95), Advance{}}};
     auto const waits = step_at(0, "here", "m", ObservationKind::unreachable, "one");
     EXPECT_EQ(judged(parts, down, {waits, sent(2, "n"), arrived(2, "n")}).place, 2U);
     // The `hold` step is optional.

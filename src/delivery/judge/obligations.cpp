@@ -42,6 +42,14 @@ UtcTime deadline_after_change(Chronology const& time, UtcTime change) {
     return std::max(change.after_seconds(grace), time.latest(change.after_seconds(time.longest_wait())));
 }
 
+// A recording that ends before the deadline of a missing step is too short, rather than incomplete.
+bool postpones(HistoryState& state, MessageRecord const& message, UtcTime deadline) {
+    if (deadline <= state.chronology.timeline().end()) return false;
+    auto& latest = state.due_after_end.try_emplace(message.key, deadline).first->second;
+    latest = std::max(latest, deadline);
+    return true;
+}
+
 class DeadlineCheck {
 public:
     DeadlineCheck(HistoryState& state, MessageRecord& message, Copies& copies, std::optional<UtcTime> now)
@@ -72,8 +80,7 @@ private:
     // The time from which the copies have no obligations.
     [[nodiscard]] UtcTime end() const {
         if (copies_.is_senders()) return state_.end_of_sender(message_);
-        return std::min(state_.dialog(message_).expires,
-                        time_.next_outage(copies_.at, time_.earliest(copies_.last_seen)).down);
+        return std::min(state_.dialog(message_).expires, time_.next_crash(copies_.at, copies_.last_seen));
     }
 
     // Reports the step that would have moved the copy furthest.
@@ -94,11 +101,12 @@ private:
 
     // ---- first steps
 
+    [[nodiscard]] bool is_response() const { return copies_.origin && copies_.part != Part::message; }
+
     [[nodiscard]] UtcTime first_step_deadline() const {
         auto const arrival = copies_.fresh.begin()->first;
-        bool const is_response = copies_.origin && copies_.part != Part::message;
         auto const timeout = may_hang(arrival) ? time_.network_timeout() : 0;
-        return time_.latest(arrival.after_seconds((is_response ? grace : 0) + timeout));
+        return time_.latest(arrival.after_seconds((is_response() ? grace : 0) + timeout));
     }
 
     // Whether an attempt at that time may have to wait for the network timeout.
@@ -174,6 +182,11 @@ private:
             copies_.remove_oldest_fresh();
             return std::nullopt;
         }
+        if (!now_ && is_response() && !copies_.fresh.empty() &&
+            postpones(state_, message_, first_step_deadline())) {
+            copies_.remove_oldest_fresh();
+            return std::nullopt;
+        }
         auto violation = missed(first_step(arrival), "at");
         if (!copies_.origin && !violation.instead.empty() &&
             violation.instead.front().kind == ObservationKind::forward)
@@ -193,7 +206,7 @@ private:
     // Whether the acknowledgement of another message may have been sent in place of this one.
     [[nodiscard]] bool may_be_replaced(UtcTime arrival) const {
         if (!copies_.origin || copies_.part != Part::acknowledgement) return false;
-        auto& logs = state_.side(message_).acknowledgements;
+        auto& logs = state_.acknowledgements(message_).logs;
         return std::any_of(message_.receipts.begin(), message_.receipts.end(), [&](Receipt const& one) {
             return one.database.database == *copies_.origin &&
                    logs[one.database].may_replace({arrival, one.step}, first_step_deadline(),
@@ -201,16 +214,28 @@ private:
         });
     }
 
+    // Part of FORWARD-2. An outage can lose a copy, unless it was over before the copy left or was created.
     [[nodiscard]] bool may_be_down(UtcTime arrival) const {
         auto const until = time_.earliest(first_step_deadline());
-        if (!copies_.origin) return time_.may_be_down(copies_.at, arrival, until);
+        if (!copies_.origin) {
+            // An outage that can have met the copy in flight has marked it as possibly lost.
+            auto const from =
+                copies_.may_oldest_be_lost() ? arrival : time_.latest(time_.latest(arrival)).after_seconds(1);
+            return time_.next_crash(copies_.at, from) <= time_.latest(until);
+        }
+        // Only an event can create a copy at an instance that is down.
+        bool const follows_step =
+            state_.parameters().acknowledgements == Acknowledgements::at_once || copies_.part == Part::error;
+        auto const may_lose = [&](InstanceNumber host, NetworkView view) {
+            // The sender's copy survives an outage, so only an outage at the time of sending counts.
+            if (copies_.is_senders()) return time_.network(view).instance(host).reach == Reach::down;
+            if (follows_step && host == copies_.at)
+                return time_.next_crash(host, arrival) <= time_.latest(until);
+            return time_.may_be_down(host, arrival, until);
+        };
         for (auto const view : time_.views(arrival, message_.key.event))
-            for (auto const host : time_.hosts(*copies_.origin, view)) {
-                // The sender's copy survives an outage, so only an outage at the time of sending counts.
-                if (copies_.is_senders() ? time_.network(view).instance(host).reach == Reach::down
-                                         : time_.may_be_down(host, arrival, until))
-                    return true;
-            }
+            for (auto const host : time_.hosts(*copies_.origin, view))
+                if (may_lose(host, view)) return true;
         return false;
     }
 
@@ -272,7 +297,9 @@ private:
     // Only the sender's copy is durable (FORWARD-2). A response may still leave its database after the
     // restart, or with the database before the outage.
     void lose_in_outage(UtcTime now) {
-        if (!time_.may_be_down(copies_.at, copies_.last_seen, now)) return;
+        if (copies_.origin ? !time_.may_be_down(copies_.at, copies_.last_seen, now)
+                           : time_.latest(now) < time_.next_crash(copies_.at, copies_.last_seen))
+            return;
         copies_.retry.reset();
         copies_.unfinished.reset();
         copies_.awaited_request.reset();
@@ -450,13 +477,6 @@ private:
     std::optional<UtcTime> now_;
 };
 
-Observation step_for(HistoryState const& state, MessageRecord const& message, InstanceNumber instance,
-                     Observation step) {
-    step.instance = state.chronology.timeline().instances()[instance].name;
-    step.message = state.chronology.id_of(message.key);
-    return step;
-}
-
 }  // namespace
 
 std::optional<Violation> check_deadlines(HistoryState& state, MessageRecord& message, Copies& copies,
@@ -478,7 +498,9 @@ std::optional<Violation> missing_release(HistoryState& state, MessageRecord cons
         if (receipt.delivered || receipt.is_stray || !receipt.is_certain) continue;
         auto const due = state.predecessor_delivered(message, receipt.database).value_or(never());
         auto const deadline = chronology.after_grace(receipt.database.database, due);
-        if (state.end_of_receiver(message, receipt.database) <= chronology.latest(deadline)) continue;
+        if (state.end_of_receiver(message, receipt.database) <= chronology.latest(deadline) ||
+            postpones(state, message, deadline))
+            continue;
         auto const& place =
             chronology.network(chronology.view_at(due)).place(receipt.database.database, receipt.at);
         Observation const step{due, {}, {}, Part::message, ObservationKind::deliver, place.database};
@@ -487,6 +509,18 @@ std::optional<Violation> missing_release(HistoryState& state, MessageRecord cons
                          {step_for(state, message, place.instance, step)}};
     }
     return std::nullopt;
+}
+
+std::optional<Violation> missing_pin(HistoryState& state, MessageRecord const& message) {
+    auto const& time = state.chronology;
+    auto const& due = state.conversation(message).due_pin;
+    if (!due || std::min(state.end_of(message.conversation), time.next_crash(due->at, due->step.at)) <=
+                    time.latest(due->step.at))
+        return std::nullopt;
+    return Violation{{id(RuleOverTime::ack_1)},
+                     fmt::format("the first acknowledgement pins the conversation, so `pin` was due at {}",
+                                 due->step.at.text()),
+                     {due->step}};
 }
 
 std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const& message) {
@@ -517,6 +551,13 @@ std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const
         fmt::format("the conversation's lifetime ended at {}, so the expiry was due by {}", expires.text(),
                     deadline.text()),
         {step_for(state, message, instance, {expires, {}, {}, Part::message, ObservationKind::expire})}};
+}
+
+Observation step_for(HistoryState const& state, MessageRecord const& message, InstanceNumber instance,
+                     Observation step) {
+    step.instance = state.chronology.timeline().instances()[instance].name;
+    step.message = state.chronology.id_of(message.key);
+    return step;
 }
 
 void suggest(HistoryState const& state, MessageRecord const& message,

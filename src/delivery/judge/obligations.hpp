@@ -21,8 +21,15 @@ UtcTime next_retry_deadline(HistoryState& state, MessageRecord& message);
 /// At the end of the history: a held message that was never delivered.
 std::optional<Violation> missing_release(HistoryState& state, MessageRecord const& message);
 
+/// At the end of the history, or once its time has passed: the `pin` that the message's conversation lacks.
+std::optional<Violation> missing_pin(HistoryState& state, MessageRecord const& message);
+
 /// At the end of the history, or once the side has logged an expiry: an expiry that is missing or late.
 std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const& message);
+
+/// A candidate's step, with the names of its message and instance.
+Observation step_for(HistoryState const& state, MessageRecord const& message, InstanceNumber instance,
+                     Observation step);
 
 /// The permitted candidates as steps for a report, without repetitions.
 void suggest(HistoryState const& state, MessageRecord const& message,

@@ -11,13 +11,14 @@ namespace {
 class ArrivalSearch {
 public:
     ArrivalSearch(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
-                  UtcTime now)
+                  UtcTime now, UtcTime seen_at)
         : state_(state),
           time_(state.chronology),
           message_(message),
           copies_(copies),
           instance_(instance),
-          now_(now) {}
+          now_(now),
+          seen_at_(seen_at) {}
 
     // The candidates for an omitted arrival, or none.
     std::vector<CandidateStep> find() {
@@ -43,7 +44,7 @@ private:
         return copies_.waiting > 0 && (copies_.origin || copies_.may_be_held);
     }
     [[nodiscard]] bool is_here(CandidateStep const& one) const {
-        return state_.may_be_at(one.database.database, instance_, now_);
+        return state_.may_be_at(one.database.database, instance_, seen_at_);
     }
     std::vector<CandidateStep> arrivals_at(UtcTime at) {
         return optional_candidates(state_, message_, copies_, at,
@@ -91,19 +92,21 @@ private:
     Copies& copies_;
     InstanceNumber instance_;
     UtcTime now_;
+    UtcTime seen_at_;
 };
 
 }  // namespace
 
 void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
-                    UtcTime now) {
-    auto const candidates = ArrivalSearch(state, message, copies, instance, now).find();
+                    UtcTime now, std::optional<UtcTime> seen_at) {
+    auto const candidates =
+        ArrivalSearch(state, message, copies, instance, now, seen_at.value_or(now)).find();
     if (!candidates.empty()) record_step(state, message, candidates, candidates.front().step, Logged::no);
 }
 
 void excuse_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
                     UtcTime now) {
-    if (!ArrivalSearch(state, message, copies, instance, now).find().empty()) copies.retry.reset();
+    if (!ArrivalSearch(state, message, copies, instance, now, now).find().empty()) copies.retry.reset();
 }
 
 }  // namespace ssbroute::delivery::judge

@@ -1,6 +1,7 @@
 // A history may omit `hold` and `duplicate`, so the judge infers such an arrival when a later step needs it.
 #pragma once
 
+#include <optional>
 #include <vector>
 
 #include "delivery/judge/candidate_steps.hpp"
@@ -21,10 +22,10 @@ std::vector<CandidateStep> optional_candidates(HistoryState& state, MessageRecor
 
 inline bool is_receipt(CandidateStep const& candidate) { return candidate.effect == Effect::receive; }
 
-/// Records an arrival that the history omitted, because a later step at `instance` depends on it. The
-/// database must be at that instance, but a mirrored one may have received the message at its other partner.
+/// Records an arrival by `now` that the history omitted, because a step at `instance` depends on it. The
+/// database must be there at `seen_at`, or by default at `now`, but may have received the message elsewhere.
 void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
-                    UtcTime now);
+                    UtcTime now, std::optional<UtcTime> seen_at = std::nullopt);
 
 /// For a step that has another explanation too: keeps a copy that may have arrived, but requires no retry.
 void excuse_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,

@@ -24,6 +24,16 @@ PartnerLog::Knowledge PartnerLog::knowledge(Partner const& partner) const {
     return found == routes_.end() ? Knowledge{} : found->second;
 }
 
+// Whether the partner got the route's last message, and the route has only been altered since.
+bool PartnerLog::was_used_before_alter(Partner const& partner) const {
+    for (auto earlier = partner.route;;) {
+        auto& [instance, table, name, generation] = earlier;
+        if (generation == 0 || !chronology_.ends_by_alter(table, name, --generation)) return false;
+        if (auto const found = routes_.find(earlier); found != routes_.end() && found->second.last_used)
+            return found->second.last_used == partner.address;
+    }
+}
+
 // A sender can notice an outage without logging it: its connection breaks, or a failed retry is omitted.
 bool PartnerLog::has_other_stayed_available(Partner const& partner, std::size_t since_version) const {
     auto const& phases = chronology_.phases();
@@ -50,6 +60,11 @@ std::optional<BrokenRule> PartnerLog::may_send(Partner const& partner,
     if (known.in_use == other && mirror_3(as_mirror))
         return BrokenRule{RuleOverTime::mirror_3, "the route's known principal is still available"};
     if (!known.has_claimed[side]) {
+        if (mirror_2(as_mirror) && partner.is_principal && was_used_before_alter(partner))
+            return BrokenRule{
+                RuleOverTime::mirror_2,
+                "the partner has not claimed the role since the route was altered; that altering a "
+                "route resets its principal is not documented, but inferred"};
         if (mirror_2(as_mirror))
             return BrokenRule{RuleOverTime::mirror_2,
                               "the partner has not claimed the role since the route was created or altered"};
@@ -100,14 +115,11 @@ void PartnerLog::record_send(Partner const& partner, NetworkView view, bool is_c
     auto const at = view.now;
     auto& known = routes_[partner.route];
     if (known.in_use != partner.side || !partner.is_principal) {
-        auto& queries = open_queries_[{std::get<0>(partner.route), partner.other}];
-        std::erase_if(queries, [&](auto const& one) {
-            return chronology_.latest(one.second.at).after_seconds(chronology_.network_timeout()) < at;
-        });
-        queries.insert_or_assign(partner.route, OpenQuery{at, partner.decision.decided});
+        known.first_used_at = at;
         known.in_use.reset();
     }
     known.has_delivered = true;
+    known.last_used = partner.address;
     if (!is_certain) return;
     if (auto& outages = outages_[partner.route]; !outages.empty() && outages.back().up == never())
         outages.back().up = at;
@@ -117,15 +129,26 @@ void PartnerLog::record_send(Partner const& partner, NetworkView view, bool is_c
     known.used_version = view.version;
 }
 
-bool PartnerLog::accept_late_answer(InstanceNumber instance, Observation const& step) {
+void PartnerLog::open_query(Partner const& partner, Address const& asked, Copy copy, UtcTime created) {
+    auto const at = knowledge(partner).first_used_at;
+    if (!at || chronology_.latest(*at) < created) return;
+    OpenQuery const query{*at, partner.decision.decided};
+    auto& known = open_queries_[{std::get<0>(partner.route), asked, copy}]
+                      .try_emplace(partner.route, query)
+                      .first->second;
+    if (known.at != *at) known = query;
+}
+
+bool PartnerLog::accept_late_answer(InstanceNumber instance, Copy copy, Observation const& step) {
     Address const address(step.object);
-    auto const found = open_queries_.find({instance, address});
+    auto const found = open_queries_.find({instance, address, copy});
     if (found == open_queries_.end()) return false;
     auto const views = chronology_.views(step.at, 0);
     bool const is_timeout =
         is_connection_failure(step.kind) && may_time_out(chronology_, instance, address, step.at);
     auto const is_answer_to = [&](auto const& entry) {
         OpenQuery const& query = entry.second;
+        if (query.is_answered) return false;
         if (is_timeout)
             return step.at <= chronology_.latest(query.at).after_seconds(chronology_.network_timeout());
         return step.at <= chronology_.latest(query.at) &&
@@ -141,7 +164,7 @@ bool PartnerLog::accept_late_answer(InstanceNumber instance, Observation const& 
     auto& queries = found->second;
     auto const answered = std::find_if(queries.begin(), queries.end(), is_answer_to);
     if (answered == queries.end()) return false;
-    queries.erase(answered);
+    answered->second.is_answered = true;
     return true;
 }
 

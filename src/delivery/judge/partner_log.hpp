@@ -26,6 +26,7 @@ struct Partner {
     /// 0 for the address, 1 for the mirror address.
     std::size_t side;
     bool is_principal;
+    Address address;
     /// The other partner's address, and the decision that chose the route.
     Address other;
     DecisionResult decision;
@@ -60,8 +61,14 @@ public:
     void record_failure(Partner const& partner, UtcTime at);
     /// `view` has the time of the step, and the earliest version of the network that it can have seen.
     void record_send(Partner const& partner, NetworkView view, bool is_certain);
-    /// Accepts the mirror's answer to a query that was under way when the principal got its first message.
-    bool accept_late_answer(InstanceNumber instance, Observation const& step);
+
+    /// The copies of a message, of its acknowledgement or of its error.
+    using Copy = std::pair<MessageKey, Part>;
+    /// If a copy that exists since `created` was waiting at the route's first send to its current principal,
+    /// its query to the other partner, `asked`, may still be answered.
+    void open_query(Partner const& partner, Address const& asked, Copy copy, UtcTime created);
+    /// Accepts one prompt answer to each such query.
+    bool accept_late_answer(InstanceNumber instance, Copy copy, Observation const& step);
 
 private:
     struct Knowledge {
@@ -71,15 +78,21 @@ private:
         /// The partner that accepted the last message, unless it has failed since.
         std::optional<std::size_t> in_use = std::nullopt;
         UtcTime used_at = never();
+        /// The first message since the route began to use that partner.
+        std::optional<UtcTime> first_used_at = std::nullopt;
+        /// The address of the partner that got the last message.
+        std::optional<Address> last_used = std::nullopt;
         /// The earliest version of the network that the last message can have seen.
         std::size_t used_version = 0;
     };
     struct OpenQuery {
         UtcTime at;
         Decided decided;
+        bool is_answered = false;
     };
 
     [[nodiscard]] Knowledge knowledge(Partner const& partner) const;
+    [[nodiscard]] bool was_used_before_alter(Partner const& partner) const;
     [[nodiscard]] bool has_other_stayed_available(Partner const& partner, std::size_t since_version) const;
 
     Chronology const& chronology_;
@@ -88,7 +101,7 @@ private:
     std::map<Partner::Route, Knowledge> routes_;
     // The periods from a failed query to the next message on the route.
     std::map<Partner::Route, std::vector<Outage>> outages_;
-    std::map<std::pair<InstanceNumber, Address>, std::map<Partner::Route, OpenQuery>> open_queries_;
+    std::map<std::tuple<InstanceNumber, Address, Copy>, std::map<Partner::Route, OpenQuery>> open_queries_;
 };
 
 }  // namespace ssbroute::delivery::judge

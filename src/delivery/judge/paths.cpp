@@ -32,14 +32,31 @@ public:
         for (auto const& phase : chronology_.phases()) {
             view_ = phase.view;
             find_arrivals();
+            auto before = known_;
             if (phase.begin <= chronology_.timeline().end()) find_guarantees();
-            if (phase_ < paths_.works_from) paths_.blocked.insert(phase_);
+            before.until = phase.begin;
+            if (before.works_from < known_.works_from &&
+                chronology_.phases()[before.works_from].begin.after_seconds(grace) < before.until)
+                paths_.earlier.push_back(before);
+            if (phase_ < known_.works_from) paths_.blocked.insert(phase_);
             ++phase_;
         }
+        paths_.at_end = known_;
+        paths_.at_end.until = chronology_.timeline().end();
         return std::move(paths_);
     }
 
 private:
+    struct Copy {
+        // The last phase in which it can have left the sender.
+        std::size_t sent;
+        ForwardingCount forwards;
+
+        [[nodiscard]] bool subsumes(Copy other) const {
+            return other.sent <= sent && forwards <= other.forwards;
+        }
+    };
+
     [[nodiscard]] Configuration const& network() const { return chronology_.network(view_); }
 
     [[nodiscard]] std::vector<DecisionInput> at_sender() const {
@@ -98,11 +115,12 @@ private:
     void find_arrivals() {
         std::erase_if(in_transit_,
                       [&](auto const& one) { return network().instance(one.first.at).reach == Reach::down; });
-        for (auto const& [input, sent] : std::map(in_transit_)) follow(input, sent);
+        for (auto const& [input, copies] : std::map(in_transit_))
+            for (auto const copy : copies) follow(input, copy);
         if (side_ < network().incarnation(side_.database)) return;
         for (std::size_t known = 0; known != identifiers_.size();) {
             known = identifiers_.size();
-            for (auto const& input : at_sender()) follow(input, phase_);
+            for (auto const& input : at_sender()) follow(input, {phase_, 0});
             if (!initiator_) add_pins();
         }
     }
@@ -115,23 +133,38 @@ private:
                 identifiers_.insert(identifier);
     }
 
-    void follow(DecisionInput const& input, std::size_t sent) {
+    void follow(DecisionInput const& input, Copy copy) {
         auto const instance = decisions_.location(input, view_);
         for (auto const& decision : results(input)) {
             if (input.origin && !initiator_) identifiers_.insert(decisions_.kept(input.identifier, decision));
-            if (auto const database = receiver(decision, instance)) arrive(*database, instance, sent);
+            if (auto const database = receiver(decision, instance)) arrive(*database, instance, copy.sent);
             if (!input.origin && std::holds_alternative<Drop>(decision.outcome))
                 paths_.never_dropped_in_transit_from = phase_ + 1;
+            auto leaving = copy;
+            if (std::holds_alternative<Forward>(decision.outcome) && !count_forward(leaving)) continue;
             auto const next = decisions_.next_instances(decision, instance, view_);
             for (auto const& one : next) {
                 if (!may_accept(one, next)) continue;
                 auto const there = at_next(input, decision, one.instance.value_or(0));
-                auto const [known, is_new] = in_transit_.emplace(there, sent);
-                if (!is_new && sent <= known->second) continue;
-                known->second = sent;
-                follow(there, sent);
+                auto& known = in_transit_[there];
+                if (std::any_of(known.begin(), known.end(),
+                                [&](Copy other) { return other.subsumes(leaving); }))
+                    continue;
+                std::erase_if(known, [&](Copy other) { return leaving.subsumes(other); });
+                known.push_back(leaving);
+                follow(there, leaving);
             }
         }
+    }
+
+    // Returns false if LOOP-2 stops the copy.
+    bool count_forward(Copy& copy) {
+        auto const& parameters = chronology_.timeline().parameters();
+        auto const reading = copy.forwards < parameters.forward_limit ? ForwardLimit::discards
+                                                                      : profile_.answer<ForwardLimit>();
+        if (loop_2(copy.forwards, parameters, reading) != PassingOn::discarded_for_its_count) return true;
+        paths_.meets_forward_limit = true;
+        return false;
     }
 
     void arrive(DatabaseNumber database, InstanceNumber instance, std::size_t sent) {
@@ -151,25 +184,25 @@ private:
         for (auto const& input : at_sender()) {
             auto const instance = decisions_.location(input, view_);
             auto const all = results(input);
-            if (all.empty()) paths_.works_from = next_phase;
+            if (all.empty()) known_.works_from = next_phase;
             for (auto const& decision : all) {
                 auto const next = decisions_.next_instances(decision, instance, view_);
                 add_connection_failures(instance, next);
                 bool const is_delay = std::holds_alternative<Delay>(decision.outcome);
-                if (receiver(decision, instance)) paths_.never_local_from = next_phase;
-                if (!next.empty()) paths_.never_remote_from = next_phase;
+                if (receiver(decision, instance)) known_.never_local_from = next_phase;
+                if (!next.empty()) known_.never_remote_from = next_phase;
                 auto const count = forwards(input, decision);
                 // Any forwarder may discard the message (FORWARD-2).
-                if (count > 0U) paths_.lossless_from = next_phase;
+                if (count > 0U) known_.lossless_from = known_.never_forwarded_from = next_phase;
                 if (is_within_limit(count)) continue;
-                paths_.works_from = next_phase;
-                if (is_delay) paths_.never_delayed_from = next_phase;
+                known_.works_from = next_phase;
+                if (is_delay) known_.never_delayed_from = next_phase;
                 bool const is_discarded =
                     std::holds_alternative<Forward>(decision.outcome) && !is_within_limit(1);
-                if (is_discarded || (!is_delay && next.empty())) paths_.never_dropped_from = next_phase;
+                if (is_discarded || (!is_delay && next.empty())) known_.never_dropped_from = next_phase;
                 if (std::any_of(next.begin(), next.end(),
                                 [&](auto const& one) { return may_accept(one, next); }))
-                    paths_.lossless_from = next_phase;
+                    known_.lossless_from = next_phase;
             }
         }
     }
@@ -226,12 +259,12 @@ private:
     std::set<std::optional<BrokerIdentifier>> identifiers_;
     // The first phase in which each instance is a principal, or else the first that has not been checked.
     std::map<InstanceNumber, std::size_t> first_principal_phase_;
-    // The copies that may be waiting in transit, each with the last phase in which it can have left the
-    // sender.
-    std::map<DecisionInput, std::size_t> in_transit_;
+    // The copies that may be waiting in transit.
+    std::map<DecisionInput, std::vector<Copy>> in_transit_;
     std::map<DecisionInput, std::optional<std::size_t>> forwards_;
     std::size_t phase_ = 0;
     NetworkView view_;
+    Guarantees known_;
     Paths paths_;
 };
 
@@ -247,7 +280,8 @@ bool Paths::can_reach(Incarnation database, std::size_t sent, std::size_t by) co
 }
 
 bool Paths::may_drop(std::size_t from) const {
-    return from < never_dropped_from || from < std::min(lossless_from, never_dropped_in_transit_from);
+    return from < at_end.never_dropped_from ||
+           from < std::min(at_end.lossless_from, never_dropped_in_transit_from);
 }
 
 Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,

@@ -13,6 +13,24 @@
 
 namespace ssbroute::delivery::judge {
 
+/// What holds for one side's messages until the time `until`. Each other member is the phase from which its
+/// condition stays false until then.
+struct Guarantees {
+    UtcTime until = never();
+    /// An attempt may fail to deliver the message.
+    std::size_t works_from = 0;
+    /// The message may leave its sender and not be delivered.
+    std::size_t lossless_from = 0;
+    /// The message may pass through a forwarder.
+    std::size_t never_forwarded_from = 0;
+    /// The sender may drop the message, delay it, or deliver it on its own instance.
+    std::size_t never_dropped_from = 0;
+    std::size_t never_delayed_from = 0;
+    std::size_t never_local_from = 0;
+    /// The sender may send the message to another instance.
+    std::size_t never_remote_from = 0;
+};
+
 /// Phases are given by their index in `Chronology::phases`.
 struct Paths {
     struct Destination {
@@ -32,19 +50,14 @@ struct Paths {
     std::set<std::size_t> connection_failures;
     /// The phases in which an attempt may fail to deliver the message.
     std::set<std::size_t> blocked;
-    // Each member below is the phase from which its condition stays false until the timeline ends.
-    /// An attempt may fail to deliver the message.
-    std::size_t works_from = 0;
-    /// The message may leave its sender and not be delivered.
-    std::size_t lossless_from = 0;
-    /// An instance that the message can have reached would drop it.
+    /// The phase from which no instance that the message can have reached would drop it.
     std::size_t never_dropped_in_transit_from = 0;
-    /// The sender may drop the message, delay it, or deliver it on its own instance.
-    std::size_t never_dropped_from = 0;
-    std::size_t never_delayed_from = 0;
-    std::size_t never_local_from = 0;
-    /// The sender may send the message to another instance.
-    std::size_t never_remote_from = 0;
+    /// Whether LOOP-2 stops a copy on some path.
+    bool meets_forward_limit = false;
+    /// Until the timeline ends.
+    Guarantees at_end;
+    /// Until the end of each earlier period in which the path worked for long enough to hold a deadline.
+    std::vector<Guarantees> earlier;
 };
 
 /// Follows the messages of `sender` through every phase. None leaves after the end of `side`. A reply counts

@@ -1,6 +1,8 @@
 #include "delivery/judge/step_validator.hpp"
 
 #include <algorithm>
+#include <array>
+#include <cstdint>
 #include <fmt/format.h>
 #include <iterator>
 #include <map>
@@ -67,10 +69,62 @@ bool gives_up(Observation const& step) {
             step.kind == ObservationKind::drop);
 }
 
+// Whether the step discards a message in transit that the candidate delays. A first `drop` is a wrong
+// decision instead, and two reasons belong to LOOP-2.
+bool discards_delayed(CandidateStep const& candidate, Observation const& step) {
+    if (candidate.effect != Effect::delay || candidate.copies->origin) return false;
+    if (step.kind == ObservationKind::drop) return candidate.copies->is_delayed();
+    return step.kind == ObservationKind::discard && step.object != "lifetime" &&
+           step.object != "forward count";
+}
+
 bool gives_up_expired(Chronology const& time, MessageKey key, Observation const& step) {
     return (gives_up(step) || (step.part == Part::message && step.kind == ObservationKind::expire)) &&
            is_past_lifetime(time.latest(step.at), time.dialog(time.send(key).conversation).expires);
 }
+
+// Records the side's messages before the event that were certainly sent, but have had no step by `now`: they
+// were sent during an outage, or held within their instance. The first two of an event stand for the rest,
+// which may be too many to list.
+void add_unmentioned_messages(HistoryState& state, SendMessage const& side, std::size_t before, UtcTime now) {
+    for (auto const event : state.chronology.dialog(side.conversation).sends(side.sent_by)) {
+        if (before <= event) return;
+        MessageKey key{event, 1};
+        for (int added = 0; added < 2 && key <= state.chronology.last_message_of(event); ++key.number) {
+            if (state.messages.contains(key)) continue;
+            auto const senders = state.senders(key);
+            if (!senders.is_certain || senders.possible.size() > 1) break;
+            auto& message =
+                state.add_message(key, senders.possible.front().first, senders.possible.front().second);
+            // A missing step is reported when the history ends, or mentions that message.
+            check_deadlines(state, message, message.copies.front(), now);
+            ++added;
+        }
+    }
+}
+
+// The steps that a history may have omitted before the one that is being checked.
+enum class Omission : std::uint8_t {
+    none,
+    // Failed retries of the side's other messages, which start or end its delay.
+    retries,
+    // A `hold` or `duplicate` of the message.
+    arrival,
+    // The same, and the database has an optional acknowledgement to send.
+    spare_acknowledgement,
+    // The own step of an acknowledgement that covers the message.
+    covering_step,
+    // The same, and the message's arrival in the database that sent that acknowledgement.
+    covered_arrival,
+    // A `hold` and its `duplicate`, or arrivals in two databases.
+    two_arrivals,
+};
+
+// Those that assume the least come first.
+constexpr std::array omissions = {Omission::none,          Omission::retries,
+                                  Omission::arrival,       Omission::spare_acknowledgement,
+                                  Omission::covering_step, Omission::covered_arrival,
+                                  Omission::two_arrivals};
 
 // Checks one step of a known message at a known instance.
 class StepCheck {
@@ -78,40 +132,15 @@ public:
     StepCheck(HistoryState& state, MessageRecord& message, InstanceNumber instance, Observation const& step)
         : state_(state), time_(state.chronology), message_(message), instance_(instance), step_(step) {}
 
+    // A step is permitted if some omission explains it. Each is tried on the same state, and only the first
+    // that succeeds is kept.
     std::optional<Violation> run() {
         if (auto violation = check_deadlines_here()) return violation;
-        if (gives_up_expired(time_, message_.key, step_) && may_give_up(state_.dialog(message_).expires)) {
-            auto& expired_at = state_.side(message_).expired_at;
-            expired_at = std::min(expired_at, step_.at);
-            if (auto violation = missing_expiry(state_, message_)) return violation;
-            // Only a `drop` can also be the outcome of a decision.
-            if (step_.kind != ObservationKind::drop || !accept_candidate()) record_giving_up();
-            return std::nullopt;
-        }
-        if (auto const held = held_here()) return release(held->first, held->second);
-        if (step_.kind == ObservationKind::delay && is_first_attempt())
-            assume_delay(state_, message_, step_.at);
-        if (accept_candidate() || needs_no_copy()) return std::nullopt;
-        if (is_first_attempt()) {
-            if (step_.kind == ObservationKind::delay) {
-                add_unlogged_predecessors();
-                assume_delay(state_, message_, step_.at);
-            }
-            assume_end_of_delay(state_, message_, step_.at);
-            if (accept_candidate()) return std::nullopt;
-        }
-        if (step_.part == Part::acknowledgement && accept_inferred_acknowledgement()) return std::nullopt;
-        if (step_.part == Part::message &&
-            (step_.kind == ObservationKind::deliver || step_.kind == ObservationKind::duplicate)) {
-            // The message may have been held, without a step, before its database failed over or moved here.
-            for (auto& copies : message_.copies)
-                if (!is_here(copies)) assume_arrival(state_, message_, copies, instance_, step_.at);
-            if (auto const held = held_here()) return release(held->first, held->second);
-            if (accept_candidate()) return std::nullopt;
-        }
-        auto violation = explain();
-        if (follows_unlogged_arrival()) return std::nullopt;
-        return violation;
+        if (gives_up_expired(time_, message_.key, step_) && may_give_up(state_.dialog(message_).expires))
+            return check_expiry();
+        for (auto const omission : omissions)
+            if (can_explain(omission) && accept_after(omission)) return std::nullopt;
+        return explain();
     }
 
 private:
@@ -128,18 +157,105 @@ private:
                });
     }
 
-    // A message that was sent during an outage has no step until a retry succeeds, but can delay its side.
-    void add_unlogged_predecessors() {
-        for (auto const event : state_.dialog(message_).sends(message_.sent_by)) {
-            MessageKey const key{event, 1};
-            if (message_.key.event <= event) break;
-            if (state_.messages.contains(key)) continue;
-            auto const senders = state_.senders(key);
-            if (!senders.is_certain || senders.possible.front().first != message_.sender) continue;
-            auto& earlier = state_.add_message(key, message_.sender, senders.possible.front().second);
-            // A missing step is reported when the history ends, or mentions that message.
-            check_deadlines(state_, earlier, earlier.copies.front(), step_.at);
+    // ---- omitted steps
+
+    [[nodiscard]] bool can_explain(Omission omission) const {
+        bool const is_acknowledgement = step_.part == Part::acknowledgement;
+        auto const is = [&](ObservationKind kind) {
+            return step_.part == Part::message && step_.kind == kind;
+        };
+        switch (omission) {
+            // A first `delay` may be a decision or may join an earlier delay, and the state must allow for
+            // both.
+            case Omission::none: return !is(ObservationKind::delay) || !is_first_attempt();
+            case Omission::retries: return is_first_attempt();
+            case Omission::arrival:
+                return is_acknowledgement || is(ObservationKind::deliver) || is(ObservationKind::duplicate);
+            case Omission::spare_acknowledgement: return is_acknowledgement;
+            case Omission::covering_step:
+            case Omission::covered_arrival:
+                return is_acknowledgement && step_.kind == ObservationKind::acknowledge && is_at_sender();
+            case Omission::two_arrivals: return is_acknowledgement || is(ObservationKind::duplicate);
         }
+        return false;
+    }
+
+    void assume(Omission omission) {
+        switch (omission) {
+            case Omission::none:
+            case Omission::covering_step: break;
+            case Omission::retries: assume_retries(); break;
+            case Omission::arrival: assume_first_arrival(); break;
+            case Omission::spare_acknowledgement:
+                assume_first_arrival();
+                record_spare_acknowledgements(state_, message_, instance_, step_.at);
+                break;
+            case Omission::covered_arrival:
+                for (InstanceNumber host = 0; host < time_.timeline().instances().size(); ++host)
+                    assume_arrivals_at(host);
+                record_acknowledge_events(state_, message_, time_.latest(step_.at));
+                break;
+            case Omission::two_arrivals:
+                assume_first_arrival();
+                assume_arrivals_at(instance_);
+                break;
+        }
+    }
+
+    bool accept_after(Omission omission) {
+        if (omission == Omission::none) return accept();
+        Transaction transaction(state_, message_);
+        assume(omission);
+        bool const is_covered = omission == Omission::covering_step || omission == Omission::covered_arrival;
+        if (is_covered ? !accept_as_covered(state_, message_, instance_, step_.at) : !accept()) return false;
+        transaction.commit();
+        return true;
+    }
+
+    void assume_retries() {
+        if (step_.kind != ObservationKind::delay) return assume_end_of_delay(state_, message_, step_.at);
+        if (!state_.side(message_).may_be_delayed())
+            add_unmentioned_messages(state_, time_.send(message_.key), message_.key.event, step_.at);
+        assume_delay(state_, message_, step_.at);
+    }
+
+    void assume_arrivals_at(InstanceNumber host) {
+        for (auto& copies : message_.copies) assume_arrival(state_, message_, copies, host, step_.at);
+    }
+
+    void assume_first_arrival() {
+        // An acknowledgement that a message can have carried does not show that a waiting copy has arrived.
+        bool const is_acknowledgement = step_.part == Part::acknowledgement;
+        bool const is_carried =
+            is_acknowledgement && may_carry_acknowledgement(state_, message_, instance_, step_.at);
+        for (auto& copies : message_.copies)
+            if (is_carried && !copies.origin && copies.fresh.empty())
+                excuse_arrival(state_, message_, copies, instance_, step_.at);
+            // A copy that is here could take the message's step itself. Another may have been held before its
+            // database failed over or moved here.
+            else if (is_acknowledgement || !is_here(copies))
+                assume_arrival(state_, message_, copies, instance_, step_.at);
+        if (is_acknowledgement) record_acknowledge_events(state_, message_, time_.latest(step_.at));
+    }
+
+    // ---- the step itself
+
+    // Records the step if the state permits it.
+    bool accept() {
+        auto const held = held_here();
+        if (!held) return accept_candidate() || needs_no_copy();
+        if (check_release(held->first)) return false;
+        record_release(state_, message_, held->first, held->second);
+        return true;
+    }
+
+    std::optional<Violation> check_expiry() {
+        auto& expired_at = state_.side(message_).expired_at;
+        expired_at = std::min(expired_at, step_.at);
+        if (auto violation = missing_expiry(state_, message_)) return violation;
+        // Only a `drop` can also be the outcome of a decision.
+        if (step_.kind != ObservationKind::drop || !accept_candidate()) record_giving_up();
+        return std::nullopt;
     }
 
     // Only this instance's log is known to be complete up to the step.
@@ -151,6 +267,9 @@ private:
                         return violation;
             return std::nullopt;
         };
+        if (auto const& pin = state_.conversation(message_).due_pin;
+            pin && pin->at == instance_ && time_.latest(pin->step.at) < step_.at)
+            if (auto violation = missing_pin(state_, message_)) return violation;
         if (auto violation = check_all(true)) return violation;
         if (step_.part == Part::acknowledgement) record_acknowledge_events(state_, message_, step_.at);
         return check_all(false);
@@ -194,28 +313,6 @@ private:
         return true;
     }
 
-    bool accept_inferred_acknowledgement() {
-        // An acknowledgement that a message can have carried does not show that a waiting copy has arrived.
-        bool const is_carried = may_carry_acknowledgement(state_, message_, instance_, step_.at);
-        for (auto& copies : message_.copies)
-            if (is_carried && !copies.origin && copies.fresh.empty())
-                excuse_arrival(state_, message_, copies, instance_, step_.at);
-            else
-                assume_arrival(state_, message_, copies, instance_, step_.at);
-        record_acknowledge_events(state_, message_, time_.latest(step_.at));
-        if (accept_candidate()) return true;
-        record_spare_acknowledgements(state_, message_, instance_, step_.at);
-        return accept_candidate() || accept_covered();
-    }
-
-    // Of two copies that arrive together, the first may have been held without a step. A copy may also have
-    // arrived in one database while another one here sent a message.
-    bool follows_unlogged_arrival() {
-        if (step_.kind != ObservationKind::duplicate && step_.part != Part::acknowledgement) return false;
-        for (auto& copies : message_.copies) assume_arrival(state_, message_, copies, instance_, step_.at);
-        return accept_candidate();
-    }
-
     // ---- steps that use no copy
 
     // If the step delivers a held message, returns the database that holds it.
@@ -234,7 +331,7 @@ private:
         return std::nullopt;
     }
 
-    std::optional<Violation> release(Incarnation database, NetworkView view) {
+    [[nodiscard]] std::optional<Violation> check_release(Incarnation database) const {
         if (time_.has_expired(message_.key, step_.at))
             return Violation{{id(RuleOverTime::loop_2)}, "the conversation's lifetime is over"};
         auto const due = state_.predecessor_delivered(message_, database).value_or(step_.at);
@@ -244,16 +341,7 @@ private:
         if (message_.receipt(database)->is_certain && time_.after_grace(database.database, due) < step_.at)
             return Violation{{order},
                              fmt::format("the delivery of the held message was due at {}", due.text())};
-        record_release(state_, message_, database, view);
         return std::nullopt;
-    }
-
-    bool accept_covered() {
-        if (step_.kind != ObservationKind::acknowledge || !is_at_sender() ||
-            !is_covered(state_, message_, instance_, step_.at))
-            return false;
-        record_acknowledged(state_, message_, step_.at);
-        return true;
     }
 
     // Whether the sender is here, and has had the message in its queue since its side could end at `end`.
@@ -290,7 +378,16 @@ private:
             return step_.part == Part::acknowledgement && message_.is_acknowledged() &&
                    step_.at <= time_.latest(message_.acknowledged_at) && is_at_sender();
         if (outlasts_acknowledgement()) return true;
-        return entry(kind).object == "address" && state_.partners.accept_late_answer(instance_, step_);
+        return entry(kind).object == "address" && accept_late_answer();
+    }
+
+    // Part of MIRROR-3. Each copy that waited for the route's first send may still get the other answer.
+    bool accept_late_answer() {
+        PartnerLog::Copy const copy(message_.key, step_.part);
+        for (auto const& one : candidates_here())
+            if (one.partner && one.effect != Effect::depart && one.matches(step_))
+                state_.partners.open_query(*one.partner, one.partner->address, copy, one.copies->created);
+        return state_.partners.accept_late_answer(instance_, copy, step_);
     }
 
     // An attempt that is under way can still fail after an earlier copy has been acknowledged.
@@ -303,7 +400,20 @@ private:
 
     // ---- reporting
 
+    // The first omission that gives the step a copy explains the most.
     Violation explain() {
+        for (auto const omission : omissions) {
+            if (!can_explain(omission) || omission == Omission::two_arrivals) continue;
+            Transaction const transaction(state_, message_);
+            assume(omission);
+            if (auto violation = rejection(); !violation.lacks_copy) return violation;
+        }
+        return rejection();
+    }
+
+    Violation rejection() {
+        if (auto const held = held_here())
+            if (auto late = check_release(held->first)) return *late;
         auto violation = reason_for_rejection();
         auto const suggest_steps_of = [&](auto const& is_wanted) {
             if (!violation.instead.empty()) return;
@@ -335,6 +445,12 @@ private:
             violation.lacks_copy = true;
             return violation;
         }
+        if (std::any_of(candidates.begin(), candidates.end(),
+                        [&](CandidateStep const& one) { return discards_delayed(one, step_); }))
+            return {
+                {id(RuleOverTime::forward_2)},
+                "a message that is delayed in transit cannot be discarded before its lifetime ends; this is "
+                "not documented, but inferred from DELAY-1"};
         if (step_.kind == ObservationKind::request_route)
             return {{id(Rule::match_4), id(RuleOverTime::dynamic_1)},
                     "matching does not end at MATCH-4, or a request is already pending"};
@@ -419,9 +535,14 @@ public:
     }
 
     std::optional<Violation> finish() override {
-        // Arrivals that were left out come first, because they create targets and acknowledgements.
-        for (auto& [key, message] : state_.messages)
-            if (auto violation = finish_copies(message)) return unless_guessed(key, *violation);
+        for (auto const& [key, message] : state_.messages)
+            if (auto violation = missing_pin(state_, message)) return violation;
+        // Arrivals that were left out come first, because they create targets, acknowledgements and replies.
+        for (std::size_t known = 0; known != state_.messages.size();) {
+            known = state_.messages.size();
+            for (auto& [key, message] : state_.messages)
+                if (auto violation = finish_copies(message)) return unless_guessed(key, *violation);
+        }
         if (auto violation = finish_unmentioned_messages()) return violation;
         for (auto& [key, message] : state_.messages) {
             if (auto violation = missing_release(state_, message)) return unless_guessed(key, *violation);
@@ -441,9 +562,9 @@ public:
         return result;
     }
 
-    bool is_reply_sent(std::size_t event) override {
-        auto const next = state_.messages.lower_bound({event, 1});
-        return next != state_.messages.end() && next->first.event == event;
+    bool is_reply_sent(std::size_t event) override { return state_.is_mentioned(event); }
+    [[nodiscard]] std::map<MessageKey, UtcTime> steps_due_after_end() const override {
+        return state_.due_after_end;
     }
 
     // This level sees a loss as a missing retry, which can be due later than the delivery. Retries alone set
@@ -462,9 +583,11 @@ public:
 
 private:
     std::optional<Violation> check_step(MessageKey key, InstanceNumber instance, Observation const& step) {
+        if (!has_sender(key, instance, step)) assume_target(key, instance, step);
         auto* message = find_or_add(key, instance, step.at);
         if (message == nullptr) {
-            if (rejects_reply(key, instance, step)) return std::nullopt;
+            if (rejects_reply(key, instance, step) && rejected_replies_.insert(key).second)
+                return std::nullopt;
             return Violation{{id(RuleOverTime::ack_1)},
                              "no target at this instance can have sent the message"};
         }
@@ -496,31 +619,37 @@ private:
         return violation;
     }
 
+    // The sides that can have sent the message, if its first step is at that instance and time.
+    [[nodiscard]] auto senders_at(MessageKey key, InstanceNumber instance, UtcTime at) const {
+        auto [possible, is_certain, refused] = state_.senders(key);
+        possible.insert(possible.end(), refused.begin(), refused.end());
+        if (state_.chronology.send(key).sent_by == SentBy::target)
+            std::erase_if(possible, [&](auto const& one) {
+                return !state_.may_be_at(one.first.database, instance, at);
+            });
+        return possible;
+    }
+
+    // A target whose side has ended may reject a `send` event.
+    [[nodiscard]] bool rejects_reply(MessageKey key, InstanceNumber instance, Observation const& step) const {
+        return (gives_up(step) || gives_up_expired(state_.chronology, key, step)) &&
+               state_.may_reject(key, instance, step.at);
+    }
+
+    [[nodiscard]] bool has_sender(MessageKey key, InstanceNumber instance, Observation const& step) const {
+        return state_.messages.contains(key) || !senders_at(key, instance, step.at).empty();
+    }
+
     MessageRecord* find_or_add(MessageKey key, InstanceNumber instance, UtcTime at) {
         if (auto const found = state_.messages.find(key); found != state_.messages.end())
             return &found->second;
-        auto const add = [&]() -> MessageRecord* {
-            auto senders = state_.senders(key);
-            senders.possible.insert(senders.possible.end(), senders.refused.begin(), senders.refused.end());
-            MessageRecord* message = nullptr;
-            for (auto const& [sender, last] : senders.possible) {
-                if (state_.chronology.send(key).sent_by == SentBy::target &&
-                    !state_.may_be_at(sender.database, instance, at))
-                    continue;
-                if (message == nullptr) message = &state_.add_message(key, sender, last);
-                if (sender.database != message->sender.database)
-                    guesses_.try_emplace(message->conversation, key);
-            }
-            if (message != nullptr) message->is_given_up = rejected_replies_.contains(key);
-            return message;
-        };
-        if (auto* message = add()) return message;
-        auto const& time = state_.chronology;
-        if (state_.end_of(time.send(key).conversation) < time.earliest(time.time_of(key.event)))
-            return nullptr;
-        while (assume_target(key, instance))
-            if (auto* message = add()) return message;
-        return add();
+        MessageRecord* message = nullptr;
+        for (auto const& [sender, last] : senders_at(key, instance, at)) {
+            if (message == nullptr) message = &state_.add_message(key, sender, last);
+            if (sender.database != message->sender.database) guesses_.try_emplace(message->conversation, key);
+        }
+        if (message != nullptr) message->is_given_up = rejected_replies_.contains(key);
+        return message;
     }
 
     // A request must not excuse the earlier requests that other messages failed to make.
@@ -534,33 +663,38 @@ private:
         return std::nullopt;
     }
 
-    // The sender of a reply may have been reached only by a held message that was not logged, even one that
-    // another target has received. Returns whether that used up a fresh copy. The next may reach another
-    // target, as after a restore.
-    bool assume_target(MessageKey reply, InstanceNumber instance) {
-        auto const& chronology = state_.chronology;
-        auto const conversation = chronology.send(reply).conversation;
-        auto const at = chronology.time_of(reply.event);
-        auto const oldest_fresh = [](Copies const& copies) {
-            return copies.fresh.empty() ? std::nullopt : std::optional(*copies.fresh.begin());
-        };
-        bool has_used_copy = false;
-        for (auto const event : chronology.dialog(conversation).initiator_sends)
-            for (auto next = state_.messages.lower_bound({event, 1});
-                 next != state_.messages.end() && next->first.event == event; ++next)
-                for (auto& copies : next->second.copies) {
-                    auto const before = oldest_fresh(copies);
-                    assume_arrival(state_, next->second, copies, instance, chronology.latest(at));
-                    has_used_copy = has_used_copy || oldest_fresh(copies) != before;
+    // The target that takes a reply's step may have been reached only by a message whose `hold` was not
+    // logged, even one that another target has received. Keeps only the arrivals of that one message.
+    void assume_target(MessageKey reply, InstanceNumber instance, Observation const& step) {
+        auto const& time = state_.chronology;
+        auto const conversation = time.send(reply).conversation;
+        auto const& sends = time.dialog(conversation).initiator_sends;
+        if (sends.empty()) return;
+        auto const by = time.latest(time.time_of(reply.event));
+        add_unmentioned_messages(state_, time.send({sends.front()}), time.view_at(by).version, by);
+        auto const reveals = [&](bool only_fresh, auto const& is_found) {
+            if (is_found()) return true;
+            for (auto const event : sends)
+                for (auto next = state_.messages.lower_bound({event, 1});
+                     next != state_.messages.end() && next->first.event == event; ++next) {
+                    if (next->second.copies.empty()) continue;
+                    Transaction transaction(state_, next->second);
+                    for (auto& copies : next->second.copies)
+                        // Each copy may reach another target, as after a restore.
+                        for (auto left = copies.count_fresh() + (only_fresh ? 0 : 1); left > 0 && !is_found();
+                             --left)
+                            assume_arrival(state_, next->second, copies, instance, by, step.at);
+                    if (!is_found()) continue;
+                    transaction.commit();
+                    return true;
                 }
-        return has_used_copy;
-    }
-
-    // A target whose side has ended may reject a `send` event, even if its own arrival was not logged.
-    bool rejects_reply(MessageKey key, InstanceNumber instance, Observation const& step) {
-        if (!gives_up(step) && !gives_up_expired(state_.chronology, key, step)) return false;
-        if (!state_.may_reject(key, instance, step.at)) assume_target(key, instance);
-        return state_.may_reject(key, instance, step.at) && rejected_replies_.insert(key).second;
+            return false;
+        };
+        // A fresh copy had to arrive, whereas a waiting one only may have.
+        for (bool const only_fresh : {true, false})
+            if (reveals(only_fresh, [&] { return has_sender(reply, instance, step); }) ||
+                reveals(only_fresh, [&] { return rejects_reply(reply, instance, step); }))
+                return;
     }
 
     std::optional<Violation> finish_copies(MessageRecord& message) {

@@ -80,9 +80,10 @@ std::string coverage_lines(delivery::Coverage const& coverage) {
         fmt::format("{} sent, {} not delivered\n", counted(coverage.sent, "message"), coverage.undelivered);
     if (auto const& early = coverage.early_end)
         lines += fmt::format(
-            "the recording is too short to tell whether {} is lost; record until {}, and end the "
+            "the recording is too short to tell whether {} is {}; record until {}, and end the "
             "timeline with an `advance` event at that time\n",
-            visible(early->message), early->record_until.text());
+            visible(early->message), early->is_delivered ? "acknowledged" : "lost",
+            early->record_until.text());
     if (coverage.sent == 0) lines += "the recording tests nothing; add a `send` event to the timeline\n";
     return lines;
 }

@@ -98,5 +98,31 @@ TEST_F(ValidatorTest, TheNetworkTimeoutPostponesARetryAfterARepair) {
     EXPECT_EQ(verdict(joined({{fails_at_shop(0)}, direct(211)})), "1 ACK-1");
 }
 
+TEST_F(ValidatorTest, AnOutageCannotLoseACopyThatLeftAfterIt) {
+    History const sent = {step(30, "shop", "m", Kind::send, "store")};
+    set_up({route_to("store")}, {down(0, at_store), up(30, at_store), send(30, "m"), end(300)});
+    EXPECT_EQ(verdict(sent), "missing FORWARD-2");
+    EXPECT_EQ(verdict(joined({sent, {delivery(31)}})), "permitted");
+    EXPECT_EQ(verdict(joined({sent, {delivery(32)}})), "1 FORWARD-2");
+
+    set_up({route_to("store")}, {down(30, at_store), up(30, at_store), send(30, "m"), end(300)});
+    EXPECT_EQ(verdict(sent), "missing FORWARD-2");
+    set_up({route_to("store")}, {send(30, "m"), down(30, at_store), up(30, at_store), end(300)});
+    EXPECT_EQ(verdict(sent), "permitted");
+}
+
+TEST_F(ValidatorTest, AnEarlierOutageExcusesNeitherARetryNorAnAcknowledgement) {
+    set_up({route_to("hub")},
+           {down(0, at_hub), down(0, at_store), up(30, at_hub), send(30, "m"), up(50, at_store), end(300)});
+    EXPECT_EQ(
+        verdict({step(30, "shop", "m", Kind::send, "hub"), step(30, "hub", "m", Kind::unreachable, "store")}),
+        "missing FORWARD-2");
+
+    set_up({route_to("store")}, {down(0, at_store), up(30, at_store), send(30, "m"), end(300)});
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    EXPECT_EQ(verdict(direct(30)), "missing ACK-1");
+    EXPECT_EQ(verdict(joined({direct(30), pinning(30)})), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

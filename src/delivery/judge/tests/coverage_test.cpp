@@ -37,6 +37,23 @@ TEST_P(CoverageTest, NeedsNoQuietPeriodIfEverythingIsDelivered) {
     EXPECT_EQ(coverage(joined({direct(0), direct(5, "n")})), "0 of 2 undelivered");
 }
 
+TEST_P(CoverageTest, WaitsForAnAcknowledgementOnlyAtTheLevelSteps) {
+    set_up({route_to("store")}, {send(0, "m"), end(90)});
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    bool const has_steps = GetParam() == Level::steps;
+    EXPECT_EQ(coverage(direct(0)), has_steps ? "0 of 1 undelivered, m until 91" : "0 of 1 undelivered");
+    parts.events.push_back(end(91));
+    EXPECT_EQ(coverage(direct(0)), has_steps ? "rejected" : "0 of 1 undelivered");
+}
+
+TEST_P(CoverageTest, WaitsForTheDeliveryOfAHeldMessage) {
+    set_up({route_to("store")}, {send(0, "m"), send(0, "n"), end(89)});
+    auto const held = joined({direct(0, "n", Kind::hold), direct(0)});
+    EXPECT_EQ(coverage(held), "1 of 2 undelivered, n until 150");
+    parts.events.push_back(end(90));
+    EXPECT_EQ(coverage(held), GetParam() == Level::steps ? "rejected" : "1 of 2 undelivered, n until 150");
+}
+
 TEST_P(CoverageTest, RecordingUntilTheNamedTimeRejectsALoss) {
     parts.parameters.resend_after = {60};
     for (Seconds const timeout : {0, 25, 300}) {

@@ -34,6 +34,16 @@ TEST(AcknowledgementLogTest, KeepsTheLastArrivalWhenAnEarlierOneIsInferred) {
     EXPECT_TRUE(log.covers({second(5), 3}, second(10), second(30)));
 }
 
+TEST(AcknowledgementLogTest, StillCoversAfterAnOlderAcknowledgementArrives) {
+    judge::AcknowledgementLog log;
+    log.record_departure({second(0), 1});
+    log.record_departure({second(10), 5});
+    log.record_arrival({second(10), 5}, second(20));
+    log.record_arrival({second(0), 1}, second(21));
+    EXPECT_TRUE(log.covers({second(5), 3}, second(20), second(22)));
+    EXPECT_FALSE(log.covers({second(5), 3}, second(21), second(23)));
+}
+
 TEST(AcknowledgementLogTest, ReplacesAnotherOnlyBetweenTheArrivalAndTheDeadline) {
     judge::AcknowledgementLog log;
     EXPECT_FALSE(log.may_replace({second(0), 1}, second(90), never()));
@@ -193,6 +203,28 @@ TEST_F(CumulativeTest, CoversNothingAtAnotherTargetOrIfItIsRefusedOrIgnored) {
         EXPECT_EQ(verdict(joined({sent, {covered(20)}})), "9 ACK-1");
         profile.prefer(ReadingOverTime::second_acknowledgement, 1);
     }
+}
+
+TEST_F(CumulativeTest, DoesNotReplaceThePinWithinOneInstance) {
+    set_up_local({route("Local")}, {send(0, "m"), send(5, "n"), end(300)});
+    parts.parameters = {};
+    History const delivered = {step(0, "shop", "m", Kind::deliver, "Parts"),
+                               step(5, "shop", "n", Kind::deliver, "Parts")};
+    auto const unpinned = joined({delivered, {covered(5), covered(5, "n")}});
+    EXPECT_EQ(verdict(unpinned), "missing ACK-1");
+    EXPECT_THAT(suggestions(unpinned), ElementsAre("pin ACK-1"));
+    EXPECT_EQ(verdict(joined({unpinned, {pins(6)}})), "permitted");
+    EXPECT_EQ(verdict(joined({unpinned, {pins(7)}})), "4 ACK-1");
+}
+
+TEST_F(CumulativeTest, DoesNotPostponeThePinUntilALaterAcknowledgement) {
+    parts.events.insert(parts.events.end() - 1, event(15, Acknowledge{"n"}));
+    EXPECT_EQ(verdict(joined({arrived, {leaves(10), covered(10), leaves(15), pins(15)}})), "7 ACK-1");
+}
+
+TEST_F(CumulativeTest, NeedsNoPinIfTheInitiatorCrashesFirst) {
+    parts.events.insert(parts.events.end() - 1, down(11, at_shop));
+    EXPECT_EQ(verdict(joined({arrived, {leaves(10), covered(10)}})), "permitted");
 }
 
 }  // namespace

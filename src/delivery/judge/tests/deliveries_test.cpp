@@ -136,5 +136,44 @@ TEST_F(ValidatorTest, DeliveriesOrderTheRepliesThatPrecedeARestore) {
     EXPECT_EQ(deliveries(reversed), "permitted");
 }
 
+// The longest wait is 60 seconds, so a quiet period lasts 150.
+TEST_F(ValidatorTest, ADeliveryIsLateAfterAQuietPeriodWithoutAForwarder) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {send(0, "m"), send(0, "n"), end(1000)});
+    EXPECT_EQ(deliveries({delivery(150), delivery(300, "n")}), "permitted");
+    EXPECT_EQ(deliveries({delivery(160), delivery(160, "n")}), "0 ACK-1");
+    EXPECT_EQ(deliveries({delivery(150), delivery(310, "n")}), "1 ACK-1");
+    set_up({route_to("hub")}, {send(0, "m"), end(1000)});
+    EXPECT_EQ(deliveries({delivery(900)}), "permitted");
+}
+
+TEST_F(ValidatorTest, ALaterOutageDoesNotExcuseALateDelivery) {
+    parts.parameters.resend_after = {60};
+    auto const with_cut_at = [&](Seconds cut_at, Seconds delivered_at) {
+        set_up({route_to("store")}, {send(0, "m"), cut(cut_at), repair(500), end(1000)});
+        return deliveries({delivery(delivered_at)});
+    };
+    EXPECT_EQ(with_cut_at(400, 300), "0 ACK-1");
+    EXPECT_EQ(with_cut_at(400, 510), "0 ACK-1");
+    EXPECT_EQ(with_cut_at(140, 650), "permitted");
+    EXPECT_EQ(with_cut_at(140, 660), "0 ACK-1");
+}
+
+TEST_F(ValidatorTest, ADeliveryNeedsAPathWithinTheForwardLimit) {
+    set_up({route_to("far")}, {send(0, "m")});
+    parts.instances.push_back(forwarder("far", {route_to("hub")}));
+    parts.parameters.forward_limit = 2;
+    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
+    parts.parameters.forward_limit = 1;
+    EXPECT_EQ(deliveries({delivery(0)}), "0 LOOP-2");
+    profile.prefer(ReadingOverTime::forward_limit, 1);
+    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
+
+    profile = {};
+    parts.instances.back() =
+        forwarder("far", {route_to("hub"), route("Short").to("OrderParts").at(address_of("store"))});
+    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

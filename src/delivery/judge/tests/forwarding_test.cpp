@@ -172,5 +172,19 @@ TEST_F(ValidatorTest, OrdersAForwardAndADiscardInOneSecondOnlyWithinAConversatio
     EXPECT_EQ(forwarded_at(300, 1, 4), "permitted");
 }
 
+TEST_F(ValidatorTest, CallsTheBanOnDiscardingADelayedMessageInferred) {
+    set_up({route_to("hub")}, {send(0, "m"), end(100)});
+    parts.instances[at_hub] = forwarder("hub", {});
+    History const sent = {step(0, "shop", "m", Kind::send, "hub")};
+    auto const delayed = joined({sent, {step(0, "hub", "m", Kind::delay)}});
+    for (auto const kind : {Kind::discard, Kind::drop}) {
+        auto const discarded = joined({delayed, {step(50, "hub", "m", kind)}});
+        EXPECT_EQ(verdict(discarded), "2 FORWARD-2");
+        EXPECT_THAT(judged(discarded).reason, HasSubstr("inferred"));
+    }
+    EXPECT_EQ(judged(joined({sent, {step(0, "hub", "m", Kind::drop)}})).reason,
+              "no permitted decision leads to this step");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -84,12 +84,10 @@ TEST_F(ValidatorTest, CannotTellWhetherAForwarderLostOrMergedACopy) {
     EXPECT_EQ(verdict(held), "missing FORWARD-2");
 }
 
-TEST_F(ValidatorTest, DeliveriesShowNeitherTheForwardCountNorALateRetry) {
+TEST_F(ValidatorTest, DeliveriesDoNotShowALateRetryBehindAForwarder) {
     set_up({route_to("hub")}, {send(0, "m"), end(4000)});
     parts.parameters.resend_after = {60};
     EXPECT_EQ(deliveries({delivery(3000)}), "permitted");
-    parts.parameters.forward_limit = 0;
-    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
 }
 
 TEST_F(ValidatorTest, DeliveriesDoNotShowWhichTargetReplied) {

@@ -156,5 +156,37 @@ TEST_F(ValidatorTest, ReportsThatTheSendersCopyHasFailedOver) {
                 HasSubstr("at another instance"));
 }
 
+TEST_F(ValidatorTest, AcceptsALateAnswerForEachCopyThatWaitedAtTheFirstSend) {
+    set_up({mirrored_route()}, {send(0, "m"), send(0, "n"), send(3, "o")});
+    auto const denial = [](Seconds when, std::string message) {
+        return History{step(when, "shop", std::move(message), Kind::denies, "spare")};
+    };
+    auto const first = joined({{step(0, "shop", "m", Kind::claims, "store")}, direct(0), denial(0, "m")});
+    EXPECT_EQ(verdict(joined({first, direct(0, "n"), denial(1, "n"), direct(3, "o")})), "permitted");
+    EXPECT_EQ(verdict(joined({first, denial(0, "n"), direct(0, "n"), direct(3, "o")})), "permitted");
+    EXPECT_THAT(verdict(joined({first, denial(0, "n"), direct(0, "n"), denial(0, "n")})), StartsWith("7 "));
+    EXPECT_THAT(verdict(joined({first, direct(0, "n"), denial(2, "n")})), StartsWith("6 "));
+    EXPECT_EQ(verdict(joined({first, direct(0, "n"), denial(3, "o")})), "6 MIRROR-3");
+}
+
+TEST_F(ValidatorTest, CallsTheQueryInferredOnlyIfAnAlteredRouteKeepsItsPrincipal) {
+    auto const reason_after = [&](std::vector<Event> events) {
+        events.insert(events.begin(), send(0, "m"));
+        events.push_back(send(20, "n"));
+        set_up({mirrored_route()}, std::move(events));
+        auto const history =
+            joined({{step(0, "shop", "m", Kind::claims, "store")}, direct(0), direct(20, "n")});
+        EXPECT_EQ(verdict(history), "3 MIRROR-2");
+        return judged(history).reason;
+    };
+    auto const altered = event(10, RouteAltered{{at_shop, "Shop"}, mirrored_route()});
+    EXPECT_THAT(reason_after({altered}), HasSubstr("inferred"));
+    EXPECT_THAT(reason_after({altered, altered}), HasSubstr("inferred"));
+    EXPECT_THAT(reason_after({event(10, RouteDropped{{at_shop, "Shop"}, "Out"}),
+                              event(10, RouteCreated{{at_shop, "Shop"}, mirrored_route()})}),
+                testing::Not(HasSubstr("inferred")));
+    EXPECT_THAT(judged(direct(0)).reason, testing::Not(HasSubstr("inferred")));
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

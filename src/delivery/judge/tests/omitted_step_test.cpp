@@ -6,13 +6,15 @@
 #include <utility>
 #include <vector>
 
+#include "delivery/judge/history_state.hpp"
+#include "delivery/judge/omitted_arrivals.hpp"
 #include "delivery/judge/tests/fixture.hpp"
 
 namespace ssbroute::validator_test {
 namespace {
 
 TEST_F(ValidatorTest, RequiresAnAcknowledgementForADuplicateThatIsNotLogged) {
-    set_up({route_to("store")}, {send(0, "m"), end(10)});
+    set_up({route_to("store")}, {send(0, "m"), end(91)});
     parts.parameters = {};
     History const repeated =
         joined({direct(0),
@@ -228,6 +230,26 @@ TEST_F(OldHoldTest, IsInferredOnlyIfAnOutageExcusesItsAcknowledgement) {
     EXPECT_EQ(pinned_at(400, {}), "2 ACK-1");
     EXPECT_EQ(pinned_at(400, {down(130, at_shop), up(390, at_shop)}), "permitted");
     EXPECT_EQ(pinned_at(400, {down(300, at_shop), up(390, at_shop)}), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, KeepsAnInferredArrivalOnlyIfItsTransactionCommits) {
+    set_up_local({route("Local")}, {send(0, "m"), send(0, "n")});
+    auto const timeline = Timeline::create(parts).value();
+    for (bool const commits : {false, true}) {
+        judge::HistoryState state(timeline, profile, timing);
+        auto const initiator = state.chronology.dialog(0).initiator;
+        auto& message = state.add_message({1}, initiator, at_shop);
+        {
+            judge::Transaction transaction(state, message);
+            state.add_message({0}, initiator, at_shop);
+            judge::assume_arrival(state, message, message.copies.front(), at_shop, start);
+            if (commits) transaction.commit();
+        }
+        EXPECT_EQ(state.messages.size(), commits ? 2U : 1U);
+        EXPECT_EQ(message.receipts.size(), commits ? 1U : 0U);
+        EXPECT_EQ(message.copies.front().count_fresh(), commits ? 0U : 1U);
+        EXPECT_EQ(state.conversation(message).targets.size(), commits ? 1U : 0U);
+    }
 }
 
 }  // namespace
