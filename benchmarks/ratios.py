@@ -24,6 +24,7 @@ import over_time
 import previews
 import results
 import route_changes
+import timeline_suite
 
 SERVED_LINES = 100_000
 SERVED_RUNS = 3
@@ -255,7 +256,7 @@ def main():
         "import": lambda: reading_lines(build) + dropping_lines(build),
         "simulation": lambda: delivery_lines(build) + [
             line for module in (over_time, outages, route_changes)
-            for line in module.lines(build / "ssbroute", time_and_memory)],
+            for line in module.lines(build / "ssbroute", time_and_memory)] + list(timeline_suite.lines(build / "ssbroute")),
         "estates": lambda: (
             line for module in (estates, previews) for line in module.lines(build / "ssbroute", time_and_memory)),
     }

@@ -85,7 +85,8 @@ Assessment FuzzedTimeline::assess(PartialProfile const& declared, OrFault<Respon
     auto judgement =
         judge(formats::GoldenTimeline{"", "", "", timeline, {}, {}, {}, {}}, *answer, declared, timing, stop);
     if (judgement.verdict > Verdict::contested) return {std::move(judgement), std::nullopt};
-    return {std::move(judgement), reading_fit(timeline, *answer, timing, stop).evidence()};
+    auto evidence = std::move(judgement.evidence);
+    return {std::move(judgement), std::move(evidence)};
 }
 
 std::vector<FuzzedTimeline> FuzzedTimeline::simpler() const {

@@ -40,7 +40,10 @@ void add_reply(CaseReport& report, SuiteCase const& asked, OrFault<Response> con
     if (asked.is_users_own && reply && judgement.verdict <= Verdict::differs)
         report.needs_profile |= asked.needs_profile(*reply, judgement.verdict);
     report.seen.push_back({recorded_json(reply), 1, judgement.wrong_step});
-    auto const evidence = reply ? asked.evidence(*reply) : std::nullopt;
+    add_evidence(report, reply && !judgement.evidence ? asked.evidence(*reply) : judgement.evidence);
+}
+
+void add_evidence(CaseReport& report, std::optional<Evidence> const& evidence) {
     if (evidence &&
         std::find(report.evidence.begin(), report.evidence.end(), *evidence) == report.evidence.end())
         report.evidence.push_back(*evidence);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "conformance/derived/derived_id.hpp"
@@ -123,6 +124,22 @@ std::optional<CaseReport> report_of(SelectedCase const& selected,
     return report;
 }
 
+// A long history that the declared answers permit gives no evidence. If the other replies show different
+// answers, it must be permitted under those too.
+void check_inferred_answers(Report& report, std::span<SelectedCase const> cases, Questions const& questions) {
+    for (std::set checked = {report.declared.answers};;) {
+        auto const profile = summarize(report).profile.followed(report.declared).answers;
+        if (!checked.insert(profile).second) return;
+        std::size_t place = 0;
+        for (auto& one : report.cases) {
+            while (cases[place].position != one.position) ++place;
+            for (auto const& answer : questions.answers_to(place))
+                if (answer && answer->judgement.verdict == Verdict::conforms)
+                    add_evidence(one, cases[place].suite_case->evidence_against(profile, *answer->what));
+        }
+    }
+}
+
 Report empty_report(std::span<SelectedCase const> cases, RunOptions const& options) {
     Report report;
     report.suite = options.suite;
@@ -226,6 +243,7 @@ OrFault<Report> run(std::span<SelectedCase const> cases, RunOptions const& optio
     run_jobs(questions, options, stop, watch);
     for (std::size_t i = 0; i < cases.size(); ++i)
         if (auto one = report_of(cases[i], questions.answers_to(i))) report.cases.push_back(std::move(*one));
+    if (options.suite == Suite::timelines) check_inferred_answers(report, cases, questions);
     bool const is_complete = !stop.requested() && questions.progress().done == questions.progress().all;
     if (!is_complete) report.ending = Ending::interrupted;
     settle(report, cases, options);

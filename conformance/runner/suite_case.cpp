@@ -163,10 +163,8 @@ Judgement TimelineCase::judge(Response const& response) const {
 
 Judgement TimelineCase::judge(Fault const& fault) const { return judge_lost_history(fault); }
 
-std::optional<Evidence> TimelineCase::evidence(Response const& response) const {
-    auto const fit = reading_fit(golden_.timeline, response, timing_, *stop_);
-    if (stop_->requested()) return std::nullopt;
-    return fit.evidence();
+std::optional<Evidence> TimelineCase::evidence_against(Answers profile, Response const& response) const {
+    return conformance::evidence_against(profile, golden_.timeline, response, timing_, *stop_);
 }
 
 CaseReport TimelineCase::report() const {

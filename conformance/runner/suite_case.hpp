@@ -29,7 +29,13 @@ public:
     [[nodiscard]] virtual std::string question() const = 0;
     [[nodiscard]] virtual Judgement judge(Response const& response) const = 0;
     [[nodiscard]] virtual Judgement judge(Fault const& fault) const = 0;
-    /// What the answer tells about the readings that are followed.
+    /// What a conforming answer shows about the readings, if its judgment omits that and the profile rejects
+    /// it.
+    [[nodiscard]] virtual std::optional<Evidence> evidence_against(Answers /*profile*/,
+                                                                   Response const& /*response*/) const {
+        return std::nullopt;
+    }
+    /// What the answer tells about the readings that are followed, unless its judgment has that.
     [[nodiscard]] virtual std::optional<Evidence> evidence(Response const& /*response*/) const {
         return std::nullopt;
     }
@@ -104,7 +110,8 @@ public:
     }
     [[nodiscard]] Judgement judge(Response const& response) const override;
     [[nodiscard]] Judgement judge(Fault const& fault) const override;
-    [[nodiscard]] std::optional<Evidence> evidence(Response const& response) const override;
+    [[nodiscard]] std::optional<Evidence> evidence_against(Answers profile,
+                                                           Response const& response) const override;
     [[nodiscard]] CaseReport report() const override;
     [[nodiscard]] bool contradicts_oracle() const override;
     [[nodiscard]] bool needs_profile(Response const& response, Verdict verdict) const override;

@@ -78,6 +78,15 @@ struct GivenHistories {
         if (auto const* all = std::get_if<AllHistories>(&response)) return {all->histories, all->level, true};
         return {};
     }
+
+    // Inferring readings judges the histories once for each combination of answers, so it is limited to short
+    // ones, unless the answers in force reject them.
+    [[nodiscard]] bool is_long() const {
+        constexpr std::size_t most_steps = 100;
+        std::size_t steps = 0;
+        for (auto const& one : histories) steps += one.size();
+        return steps > most_steps;
+    }
 };
 
 struct Match {
@@ -149,6 +158,7 @@ private:
     }
 
     [[nodiscard]] bool is_listed(History const& history, Level level) const {
+        if (listed_->empty()) return false;
         auto const judged = at_level(level, history);
         return std::any_of(listed_->begin(), listed_->end(),
                            [&](History const& one) { return at_level(level, one) == judged; });
@@ -184,16 +194,11 @@ private:
     Stop const* stop_;
 };
 
-Judgement judge_histories(GoldenTimeline const& golden, Response const& response,
-                          PartialProfile const& declared, Timing timing, Stop const& stop,
-                          std::string const& explanation) {
-    auto const given = GivenHistories::of(response);
-    auto const profile = profile_over_time(declared.answers);
-    PermittedHistories const permitted(golden.timeline, golden.permitted, profile, timing, stop);
-    auto const match = permitted.match(given);
-    if (match.fit == Fit::right) return {Verdict::conforms, explanation};
-    if (match.is_unchecked) return unchecked_set();
-    auto const fits = reading_fit(golden.timeline, response, timing, stop);
+// The verdict on histories that are not right under the declared answers.
+Judgement judge_rejected(GoldenTimeline const& golden, GivenHistories const& given,
+                         PermittedHistories const& permitted, Fit fit, ReadingFit const& fits,
+                         PartialProfile const& declared, Timing timing, Stop const& stop,
+                         std::string const& explanation) {
     for (auto const& other : golden.otherwise)
         if (PermittedHistories(golden.timeline, other.permitted, other.profile, timing, stop)
                 .match(given)
@@ -208,7 +213,7 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
             return unchecked_set();
     }
     auto const failure = [&]() -> Judgement {
-        if (match.fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
+        if (fit == Fit::part) return {Verdict::incomplete, explanation + "; histories are missing"};
         if (by_readings && by_readings->verdict != Verdict::violates) return *by_readings;
         auto violation = permitted.violation(given);
         if (violation.verdict == Verdict::unsupported) return violation;
@@ -219,6 +224,24 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
     };
     auto judgement = failure();
     judgement.some_reading_permits = fits.can_be_right();
+    return judgement;
+}
+
+Judgement judge_histories(GoldenTimeline const& golden, Response const& response,
+                          PartialProfile const& declared, Timing timing, Stop const& stop,
+                          std::string const& explanation) {
+    auto const given = GivenHistories::of(response);
+    auto const profile = profile_over_time(declared.answers);
+    PermittedHistories const permitted(golden.timeline, golden.permitted, profile, timing, stop);
+    auto const match = permitted.match(given);
+    if (match.is_unchecked) return unchecked_set();
+    Judgement judgement{Verdict::conforms, explanation};
+    if (match.fit == Fit::right && given.is_long()) return judgement;
+    auto const fits = reading_fit(golden.timeline, response, timing, stop);
+    if (match.fit != Fit::right)
+        judgement =
+            judge_rejected(golden, given, permitted, match.fit, fits, declared, timing, stop, explanation);
+    judgement.evidence = fits.evidence();
     return judgement;
 }
 
@@ -247,6 +270,17 @@ ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& respo
             .match(GivenHistories::of(response))
             .fit;
     });
+}
+
+std::optional<Evidence> evidence_against(Answers answers, delivery::Timeline const& timeline,
+                                         Response const& response, Timing timing, Stop const& stop) {
+    auto const given = GivenHistories::of(response);
+    auto const profile = profile_over_time(answers);
+    if (!given.is_long() ||
+        PermittedHistories(timeline, {}, profile, timing, stop).match(given).fit == Fit::right)
+        return std::nullopt;
+    auto evidence = reading_fit(timeline, response, timing, stop).evidence();
+    return stop.requested() ? std::nullopt : evidence;
 }
 
 Judgement judge(GoldenTimeline const& golden, Response const& response, PartialProfile const& declared,

@@ -69,6 +69,8 @@ struct Judgement {
     std::vector<Outcome> replied = {};
     /// Whether a failure would pass under other readings. If so, it ranks below one that no reading permits.
     bool some_reading_permits = false;
+    /// What a reply to a timeline shows about the readings.
+    std::optional<Evidence> evidence = std::nullopt;
 };
 
 bool contains_all(std::span<Outcome const> outcomes, std::span<Outcome const> wanted);
