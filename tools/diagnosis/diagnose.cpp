@@ -5,10 +5,10 @@
 #include <numeric>
 #include <utility>
 
+#include "diagnosis/assessment/assessment.hpp"
 #include "diagnosis/backlog.hpp"
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/causes/hidden_mistakes.hpp"
-#include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/checks/failover_checks.hpp"
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/groups.hpp"
@@ -19,10 +19,8 @@
 #include "diagnosis/question.hpp"
 #include "diagnosis/queue_evidence.hpp"
 #include "diagnosis/status/status_check.hpp"
-#include "diagnosis/walk/cannot_tell.hpp"
+#include "diagnosis/walk/assumptions.hpp"
 #include "diagnosis/walk/export_time.hpp"
-#include "diagnosis/walk/gaps.hpp"
-#include "diagnosis/walk/omitted_input.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -36,7 +34,8 @@ public:
           conversation_(conversation),
           question_(question),
           answer_(answer),
-          trip_(round_trip(estate, conversation, question.limits)),
+          assessment_(assess(estate, conversation, follow(estate, conversation, question.limits))),
+          trip_(assessment_.trip),
           predates_script_(status_predates_script(estate, conversation)) {}
 
     void build(std::vector<Diagnostic> causes, std::vector<Diagnostic> move, Estate const& fixed,
@@ -49,15 +48,20 @@ public:
         for (auto& cause : causes) report(std::move(cause));
         // Problems outside routing are checked on the path that the message takes after the fixes.
         auto const& later = trip_.is_blocked() ? fixed : estate_;
-        auto const later_trip =
-            trip_.is_blocked() ? round_trip(fixed, conversation_, question_.limits) : trip_;
-        auto others = check_dialog(later, conversation_, later_trip);
-        for (auto& one : later_message_gaps(estate_, conversation_, trip_)) others.push_back(std::move(one));
+        auto const after_fixes =
+            trip_.is_blocked()
+                ? std::optional(assess(fixed, conversation_, follow(fixed, conversation_, question_.limits)))
+                : std::nullopt;
+        auto const& checked = after_fixes ? *after_fixes : assessment_;
+        auto others = checked.problems;
+        for (auto& one : later_message_reasons(estate_, conversation_, trip_))
+            others.push_back(std::move(one));
         for (auto const& one : others)
             if (one.severity == Severity::error) report(one);
+        auto reasons = cannot_tell_reasons(estate_, assessment_);
         if (answer_.waiting) {
-            auto status =
-                check_status({estate_, conversation_, trip_, answer_.outcomes, others, predates_script_});
+            auto status = check_status({estate_, conversation_, trip_, answer_.outcomes, others,
+                                        predates_script_, !reasons.empty()});
             answer_.status = std::move(status.comparison);
             if (status.diagnostic) report(std::move(*status.diagnostic));
             if (predates_script_ && answer_.waiting->symptom >= Symptom::unknown)
@@ -70,7 +74,7 @@ public:
             return;
         }
         for (auto& one : move) report(std::move(one));
-        for (auto& one : cannot_tell_reasons(estate_, conversation_, trip_)) report(std::move(one));
+        for (auto& one : reasons) report(std::move(one));
         for (auto& one : others) report(std::move(one));
         report_backlog();
         for (auto const& cause : later_causes) report(cause);
@@ -91,7 +95,7 @@ public:
         }
         if (answer_.is_asked && answer_.waiting && answer_.verdict == Verdict::arrives)
             answer_.waiting->leftovers += unclaimed_identifier_sentence(estate_, conversation_);
-        for (auto& one : failover_risks(later, later_trip)) report(std::move(one));
+        for (auto& one : failover_risks(later, checked.trip)) report(std::move(one));
         if (auto sender = sender_assumption(estate_, conversation_);
             sender && answer_.verdict != Verdict::blocked)
             add_once(answer_.assumptions, std::move(*sender));
@@ -128,14 +132,13 @@ private:
             message.origin_database.reset();
             message.to_broker_instance = at.identifier();
         }
-        PathHop shown{at.walk.leg, at.server().name, estate_.identifiers().as_given(std::move(message)),
-                      at.lookup.table};
+        PathHop shown{at.walk.leg, at.server().name, as_given(std::move(message)), at.lookup.table};
         if (at.lookup.route) shown.route = at.lookup.route->name;
         if (hop.link) shown.address = hop.link->address.text();
         if (hop.link && hop.link->to) shown.next_server = estate_.server(hop.link->to->server).name;
         shown.database = hop.database;
         shown.result = hop.ending == Ending::delivered ? HopResult::delivered : HopResult::passed_on;
-        if (auto why = hop.is_blocked() ? cause_of(at) : cannot_tell_reason(at)) {
+        if (auto why = hop.is_blocked() ? cause_of(at) : cannot_tell_reason(estate_, at.walk, hop)) {
             shown.result = hop.is_blocked() ? HopResult::blocked : HopResult::unknown;
             shown.diagnostic = report(std::move(*why));
         }
@@ -159,7 +162,8 @@ private:
     Conversation const& conversation_;
     Question const& question_;
     MessageAnswer& answer_;
-    RoundTrip trip_;
+    Assessment assessment_;
+    RoundTrip const& trip_;
     bool predates_script_;
     std::map<std::string, std::size_t> positions_;
 };

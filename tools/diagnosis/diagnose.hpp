@@ -77,7 +77,7 @@ struct MessageAnswer {
     std::vector<PathHop> path = {};
     /// In the order in which to fix them. Includes those that appear only once earlier ones are fixed.
     std::vector<Diagnostic> diagnostics = {};
-    std::vector<Assumed> assumptions = {};
+    std::vector<Doubt> assumptions = {};
     /// The message's transmission_status, compared with the outcomes.
     std::optional<StatusComparison> status = {};
     /// For messages from a transmission queue. The diagnostics also describe a backlog.

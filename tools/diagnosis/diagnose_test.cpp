@@ -68,10 +68,10 @@ TEST_F(Diagnose, AForwarderIsNotThePrincipalOfAMirroredRoute) {
 TEST_F(Diagnose, LocalDeliveryAssumesThatAnUnlistedDatabaseLacksTheService) {
     auto const assumes_full_list = [&] {
         return testing::Value(answered().assumptions, testing::Contains(testing::Field(
-                                                          &diagnosis::Assumed::id, id(Unknown::services))));
+                                                          &Doubt::reason, DoubtReason::services_assumed)));
     };
     hosts["shop"].databases["Unlisted"] = {guid_3};
-    hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
+    hosts["shop"].background.assumptions = {{.reason = DoubtReason::services_assumed}};
     sales.services = {"Orders", "Stock"};
     facts("shop", "Sales").services["Stock"] = {};
     sales.routes.clear();
@@ -112,7 +112,7 @@ TEST_F(Diagnose, AnIdentifierThatIsNeitherConfirmedNorContradicted) {
 TEST_F(Diagnose, HostNamesInTheirUsualForms) {
     sales.routes = {route_via("Stock", "DEPOT.example.com")};
     EXPECT_EQ(result(), "arrives");
-    EXPECT_EQ(answered().assumptions.at(0).id, "host-name-assumed");
+    EXPECT_EQ(assumption_id(answered().assumptions.at(0)), "host-name-assumed");
     hosts["depot"].background.facts.hosts = {"depot.test"};
     EXPECT_EQ(result(), "cannot tell; server-not-given shop");
     sales.routes = {route_via("Stock", "").at("TCP://192.0.2.7:14022")};
@@ -140,7 +140,8 @@ TEST_F(Diagnose, AnUnreadableDatabaseMayHaveTheService) {
 }
 
 TEST_F(Diagnose, AViewThatWasNotExportedIsNotEmpty) {
-    hosts["depot"].background.assumptions = {{Unknown::routes, "Parts", ""}, {Unknown::services, "", ""}};
+    hosts["depot"].background.assumptions = {{.reason = DoubtReason::routes_assumed, .database = "Parts"},
+                                             {.reason = DoubtReason::services_assumed}};
     parts.routes.clear();
     EXPECT_EQ(result(), "cannot tell; not-given depot");
     parts.services.clear();
@@ -226,7 +227,8 @@ TEST_F(Diagnose, AnEndpointThatIsStoppedUnknownOrMissing) {
 }
 
 TEST_F(Diagnose, AStatementThatWasNotEvaluated) {
-    hosts["depot"].background.facts.databases["Parts"].doubted_routes[""] = {{"depot.sql", 7}, "EXEC"};
+    hosts["depot"].background.facts.databases["Parts"].doubts.add(Object::route, any_name,
+                                                                  {{"depot.sql", 7}, "EXEC"});
     EXPECT_EQ(result(), "cannot tell; not-given shop");
     parts.routes.clear();
     EXPECT_EQ(fixes(), "");
@@ -284,7 +286,7 @@ TEST_F(Diagnose, BlamesTheDatabaseThatTheRouteLeadsToAndNotItsNamesake) {
 
 TEST_F(Diagnose, AWrongPortAssumesThatNoOtherInstanceUsesIt) {
     sales.routes = {route_via("Stock", "").at("TCP://depot:4023")};
-    EXPECT_EQ(answered().assumptions.at(0).id, "server-not-given");
+    EXPECT_EQ(assumption_id(answered().assumptions.at(0)), "server-not-given");
     sales.routes = {route_via("Stock", "").at("TCP://depot:1433")};
     EXPECT_TRUE(answered().assumptions.empty());
 }
@@ -294,15 +296,15 @@ TEST_F(Diagnose, ExportedRoutesWithoutSysDatabasesAssumeAnEnabledBroker) {
     facts("shop", "Sales").routes["ToStock"] = {"routes.csv", 2};
     auto const assumptions = answered().assumptions;
     ASSERT_EQ(assumptions.size(), 1U);
-    EXPECT_EQ(assumptions.front().id, "databases-not-given");
+    EXPECT_EQ(assumption_id(assumptions.front()), "databases-not-given");
 }
 
 TEST_F(Diagnose, DeliveryAssumesThatAnUnreadDatabaseLacksTheService) {
-    hosts["depot"].background.assumptions = {{Unknown::services, "", ""}};
+    hosts["depot"].background.assumptions = {{.reason = DoubtReason::services_assumed}};
     facts("depot", "Parts").services["Stock"] = {};
     EXPECT_TRUE(answered().assumptions.empty());
     hosts["depot"].databases["Unread"] = {guid_3};
-    EXPECT_EQ(answered().assumptions.at(0).id, "services-not-given");
+    EXPECT_EQ(assumption_id(answered().assumptions.at(0)), "services-not-given");
 }
 
 TEST_F(Diagnose, AServiceMissingFromTheSendersOwnDatabaseNeedsNoRoute) {
@@ -520,7 +522,7 @@ TEST_F(Evidence, AMessageThatLoopedNeedsAReturnPath) {
 }
 
 TEST_F(Evidence, AnAssumedSendingServiceReceivesOnlyReplies) {
-    hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
+    hosts["shop"].background.assumptions = {{.reason = DoubtReason::services_assumed}};
     sales.services.clear();
     order.dialog.source = MessageSource::dialog;
     EXPECT_EQ(result(), "arrives");

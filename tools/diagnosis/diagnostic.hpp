@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "diagnosis/kinds.hpp"
+#include "diagnosis/model/doubt.hpp"
 #include "diagnosis/model/fix_script.hpp"
 #include "diagnosis/model/place.hpp"
 #include "diagnosis/model/severity.hpp"
@@ -27,17 +28,6 @@ constexpr std::string_view id(Leg leg) {
     }
     return "";
 }
-
-/// An assumption: a result depends on it, but the input does not confirm it.
-struct Assumed {
-    std::string_view id;
-    std::string server;
-    /// Empty if it concerns the whole server.
-    std::string database;
-    std::string sentence;
-
-    friend bool operator==(Assumed const&, Assumed const&) = default;
-};
 
 /// An object that has to change, and what is wrong with it.
 struct Fault {
@@ -66,7 +56,7 @@ struct Diagnostic {
     std::string advice = {};
     Place place = {};
     std::vector<std::string> notes = {};
-    std::vector<Assumed> assumptions = {};
+    std::vector<Doubt> assumptions = {};
     std::optional<sql::Fix> fix = {};
     /// The server on which the fix runs.
     std::string fix_server = {};
@@ -81,6 +71,8 @@ struct Diagnostic {
     std::vector<Fault> possible_faults = {};
     /// The one of `notes` that names LOCATE-4's other route. `lint` keeps it when it merges findings.
     std::string fallback_note = {};
+    /// The verified fix for another problem solves this one too.
+    bool is_solved_by_another_fix = false;
 };
 
 }  // namespace ssbroute::diagnosis

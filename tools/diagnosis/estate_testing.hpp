@@ -28,7 +28,8 @@ struct TestHost {
     bool forwards = false;
     bool has_only_scripts = false;
     Background background = {
-        .facts = {.endpoint = {.name = Known<std::string>{"Broker"}, .state = Known<EndpointState>{}}}};
+        .facts = {.endpoint = {.name = Known<std::string>{"Broker"}, .state = Known<EndpointState>{}},
+                  .describes_services = true}};
 };
 
 inline RouteBuilder route_via(std::string const& service, std::string const& host) {

@@ -17,7 +17,8 @@ constexpr std::size_t most_similar_groups = 4;
 
 // A summary shows only an example of each group, which must not hide that a preview sets messages aside.
 std::string preview_key(MessageAnswer const& answer) {
-    return any_of(answer.assumptions, [](Assumed const& one) { return one.id == script_not_run; })
+    return any_of(answer.assumptions,
+                  [](Doubt const& one) { return one.reason == DoubtReason::script_not_run; })
                ? "preview "
                : "";
 }

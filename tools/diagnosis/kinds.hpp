@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "diagnosis/model/background.hpp"
+#include "diagnosis/model/doubt.hpp"
 #include "diagnosis/model/severity.hpp"
 
 namespace ssbroute::diagnosis {
@@ -122,7 +122,7 @@ struct KindEntry {
     /// For a table check: the cause that the walk reports when the same fault blocks a message.
     std::optional<Kind> cause = {};
     /// For a table check: a fact that the finding depends on, and that the input may not give.
-    std::optional<Unknown> depends_on = {};
+    std::optional<DoubtReason> depends_on = {};
     /// The subcommand and options that report this kind for the example.
     std::string_view example_command = "lint";
     std::string_view example_language = "sql";

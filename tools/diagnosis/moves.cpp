@@ -7,8 +7,8 @@
 #include <string>
 #include <utility>
 
+#include "diagnosis/assessment/assessment.hpp"
 #include "diagnosis/causes/cause.hpp"
-#include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/dba_decisions.hpp"
 #include "diagnosis/fixes/grading.hpp"
@@ -16,7 +16,6 @@
 #include "diagnosis/planner/change_keys.hpp"
 #include "diagnosis/planner/planner.hpp"
 #include "diagnosis/status/waiting.hpp"
-#include "diagnosis/walk/cannot_tell.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -25,14 +24,14 @@ namespace {
 std::optional<Diagnostic> move_at(TripHop const& at) {
     if (at.hop.ending == Ending::not_routed) return move_from_offline_database(at);
     auto fix = at.hop.ending == Ending::unknown_server ? follow_move(at) : std::nullopt;
-    auto found = fix ? cannot_tell_reason(at) : std::nullopt;
+    auto found = fix ? cannot_tell_reason(at.estate, at.walk, at.hop) : std::nullopt;
     if (found) offer(at.estate, *found, std::move(*fix));
     return found;
 }
 
 std::optional<Diagnostic> first_move(Estate const& estate, Conversation const& conversation,
                                      Limits const& limits) {
-    auto const trip = round_trip(estate, conversation, limits);
+    auto const trip = assess(estate, conversation, follow(estate, conversation, limits), {}).trip;
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops)
             if (auto found = move_at({estate, conversation, trip, walk, hop}); found && found->fix)
@@ -93,7 +92,7 @@ std::vector<std::vector<Diagnostic>> diagnose_moves(Estate const& estate,
     for (std::size_t position = 0; position < followed.size(); ++position) {
         auto const& conversation = followed[position];
         auto& problems = plan.causes[position];
-        for (auto& one : check_dialog(plan.fixed, conversation, round_trip(plan.fixed, conversation, limits)))
+        for (auto& one : assess(plan.fixed, conversation, follow(plan.fixed, conversation, limits)).problems)
             if (one.severity == Severity::error) problems.push_back(std::move(one));
         auto& reported = found[indexes[position]];
         auto const change = reported.front().fix->change;

@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 #include <set>
 
-#include "diagnosis/checks/dialog_checks.hpp"
+#include "diagnosis/assessment/assessment.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/planner/planner.hpp"
@@ -54,15 +54,14 @@ bool is_failed_connection_gone(SenderConnections const& before, SenderConnection
 
 bool configuration_blocks(Estate const& estate, Conversation const& waiting) {
     auto const trip = trip_at_export(estate, waiting);
-    return trip.is_blocked() || any_of(check_dialog(estate, waiting, trip),
-                                       [](Diagnostic const& one) { return one.severity == Severity::error; });
+    return trip.is_blocked() || assess(estate, waiting, trip, first_message_checks).has_error();
 }
 
 // Like `where`, this looks for the fault on the path that the message takes after the verified fixes.
 bool is_master_key_repaired(Estate const& baseline, Estate const& estate, Conversation const& waiting,
                             FixedBaselines& fixed) {
     auto const& routed = round_trip(baseline, waiting).is_blocked() ? fixed.of(baseline) : baseline;
-    return any_of(check_dialog(routed, waiting, round_trip(routed, waiting)), [&](Diagnostic const& one) {
+    return any_of(assess(routed, waiting, first_message_checks).problems, [&](Diagnostic const& one) {
         auto const& facts = estate.server(estate.index().servers.at(one.server)).facts(one.database);
         return (one.kind == Kind::master_key_missing || one.kind == Kind::master_key_not_openable) &&
                one.severity == Severity::error && is_known_to_be(facts.has_master_key, true) &&
@@ -70,13 +69,14 @@ bool is_master_key_repaired(Estate const& baseline, Estate const& estate, Conver
     });
 }
 
-std::string not_run_sentence(std::vector<std::string> const& scripts, std::uint64_t messages) {
+Doubt not_run(std::vector<std::string> const& scripts, std::uint64_t messages) {
     constexpr std::size_t most_named = 3;
-    return fmt::format("{} had not run when {} waiting (if {} had, replace the scripts with new exports)",
-                       scripts.size() > most_named
-                           ? fmt::format("{} scripts, starting with {},", scripts.size(), scripts.front())
-                           : fmt::to_string(fmt::join(scripts, " and ")),
-                       counted(messages, "message was", "messages were"), scripts.size() == 1 ? "it" : "one");
+    return doubt_about(
+        DoubtReason::script_not_run,
+        {scripts.size() > most_named
+             ? fmt::format("{} scripts, starting with {},", scripts.size(), scripts.front())
+             : fmt::to_string(fmt::join(scripts, " and ")),
+         counted(messages, "message was", "messages were"), scripts.size() == 1 ? "it" : "one"});
 }
 
 }  // namespace
@@ -119,22 +119,21 @@ bool security_fault_remains(Estate const& baseline, Estate const& estate, Conver
                                                        [&](auto const& one) { return used.contains(one); });
 }
 
-std::map<ServerId, Assumed> preview_assumptions(Estate const& estate) {
+std::map<ServerId, Doubt> preview_assumptions(Estate const& estate) {
     if (estate.preview() == nullptr || estate.preview()->scripts.empty()) return {};
     std::map<ServerId, std::uint64_t> counts;
     for (auto const& one : estate.index().conversations)
         if (symptom_of(estate, one) >= Symptom::unknown && status_predates_script(estate, one))
             counts[one.server] += one.dialog.count;
-    std::map<ServerId, Assumed> found;
+    std::map<ServerId, Doubt> found;
     for (auto const& [server, count] : counts)
-        found[server] = {script_not_run, estate.server(server).name, "",
-                         not_run_sentence(estate.preview()->scripts, count)};
+        found[server] = not_run(estate.preview()->scripts, count).in(estate.server(server).name);
     return found;
 }
 
-Assumed discard_assumption(Server const& server, std::string const& database) {
+Doubt discard_assumption(Server const& server, std::string const& database) {
     auto const& discarded = server.discarded.at(database);
-    return {script_not_run, server.name, database, not_run_sentence({discarded.script}, discarded.count)};
+    return not_run({discarded.script}, discarded.count).in(server.name, database);
 }
 
 }  // namespace ssbroute::diagnosis

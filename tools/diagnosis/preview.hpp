@@ -10,8 +10,6 @@
 
 namespace ssbroute::diagnosis {
 
-inline constexpr std::string_view script_not_run = "script-not-run";
-
 /// If the previews have removed the reason for a waiting message's status, the configuration that had it.
 /// Otherwise null.
 Estate const* repaired_baseline(Estate const& estate, Conversation const& waiting);
@@ -35,9 +33,9 @@ bool security_fault_remains(Estate const& baseline, Estate const& estate, Conver
                             FixedBaselines& fixed);
 
 /// One assumption for each server with stuck messages whose status predates the scripts.
-std::map<ServerId, Assumed> preview_assumptions(Estate const& estate);
+std::map<ServerId, Doubt> preview_assumptions(Estate const& estate);
 
 /// The assumption for a database in the server's `discarded`.
-Assumed discard_assumption(Server const& server, std::string const& database);
+Doubt discard_assumption(Server const& server, std::string const& database);
 
 }  // namespace ssbroute::diagnosis

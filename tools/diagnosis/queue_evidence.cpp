@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 #include <utility>
 
+#include "diagnosis/assessment/assessment.hpp"
 #include "diagnosis/backlog.hpp"
-#include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "formats/status/known_status.hpp"
@@ -45,12 +45,12 @@ QueueEvidence::QueueEvidence(Estate const& estate)
             queues_[one.server].unexamined.push_back(&one);
 }
 
-void QueueEvidence::add_preview_assumption(ServerId server, std::vector<Assumed>& assumptions) const {
+void QueueEvidence::add_preview_assumption(ServerId server, std::vector<Doubt>& assumptions) const {
     if (preview_assumptions_.contains(server)) add_once(assumptions, preview_assumptions_.at(server));
 }
 
 QueueEvidence::Failure const* QueueEvidence::against(Conversation const& conversation, RoundTrip const& trip,
-                                                     std::vector<Assumed>& assumptions) {
+                                                     std::vector<Doubt>& assumptions) {
     Failure const* worst = nullptr;
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
@@ -144,10 +144,8 @@ void QueueEvidence::examine(Conversation const& waiting, Queues& queues) {
         if (!is_new && is_weaker_evidence(known->second, failure)) known->second = failure;
     };
     // A known cause, such as a missing master key, says nothing about the same service in another database.
-    bool const has_known_cause = is_explained_by(symptom, trip) ||
-                                 any_of(check_dialog(estate_, waiting, trip), [](Diagnostic const& one) {
-                                     return one.severity == Severity::error;
-                                 });
+    bool const has_known_cause =
+        is_explained_by(symptom, trip) || assess(estate_, waiting, trip, first_message_checks).has_error();
     // A status that is not recognized, such as one in another language, may report a failed connection too.
     bool const may_be_connection =
         symptom == Symptom::failed_connection || (symptom == Symptom::other_failure && !has_known_cause &&

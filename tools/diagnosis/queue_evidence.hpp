@@ -35,10 +35,10 @@ public:
     /// identifier. Those must wait in a database of the trip, or come from the same service without a known
     /// cause. Evidence that a preview sets aside adds to `assumptions` instead.
     Failure const* against(Conversation const& conversation, RoundTrip const& trip,
-                           std::vector<Assumed>& assumptions);
+                           std::vector<Doubt>& assumptions);
 
     /// Adds the assumption under which scripts set waiting messages of the server aside, if they do.
-    void add_preview_assumption(ServerId server, std::vector<Assumed>& assumptions) const;
+    void add_preview_assumption(ServerId server, std::vector<Doubt>& assumptions) const;
 
 private:
     // Where a hop leads: nowhere, to a given server under any of its names, or to another address.
@@ -63,7 +63,7 @@ private:
                                            RoundTrip const& trip) const;
 
     Estate const& estate_;
-    std::map<ServerId, Assumed> preview_assumptions_;
+    std::map<ServerId, Doubt> preview_assumptions_;
     std::map<ServerId, Queues> queues_;
     FixedBaselines fixed_baselines_;
 };

@@ -35,7 +35,7 @@ std::string observation_in_words(Observation const& one) {
         case ObservationKind::no_answer: return object + " does not answer";
         case ObservationKind::pin:
             return "the conversation is pinned to " +
-                   (is_stand_in(BrokerIdentifier(object)) ? "its target" : "broker " + object);
+                   (has_stand_in_identifier(object) ? "its target" : "broker " + object);
         case ObservationKind::acknowledge: return "acknowledged";
         case ObservationKind::refuse: return "refused: the conversation is not with " + object;
         case ObservationKind::ignore: return "ignored: the conversation is not with " + object;

@@ -113,7 +113,7 @@ OrderedJson write_obstacle(MessageAnswer const& answer, Diagnostic const& first,
 OrderedJson write_message_answer(diagnosis::Estate const& estate, MessageAnswer const& answer) {
     OrderedJson value;
     value["instance"] = answer.server;
-    value["message"] = formats::write_message(estate.identifiers().as_given(answer.scenario.message()));
+    value["message"] = formats::write_message(diagnosis::as_given(answer.scenario.message()));
     if (answer.from_service) value["from_service_name"] = answer.from_service->text();
     value["verdict"] = verdict_id(answer.verdict);
     // Create the lists first and fill them later, because adding a member to an ordered object can copy the
@@ -134,10 +134,10 @@ OrderedJson write_message_answer(diagnosis::Estate const& estate, MessageAnswer 
         value["diagnostics"].push_back(write_diagnostic(one, estate.now()));
     for (auto const& hop : answer.path) value["path"].push_back(write_hop(hop));
     for (auto const& one : answer.assumptions)
-        value["assumptions"].push_back({{"id", one.id},
+        value["assumptions"].push_back({{"id", assumption_id(one)},
                                         {"instance", one.server},
                                         {"database", one.database},
-                                        {"sentence", one.sentence}});
+                                        {"sentence", assumption_text(one)}});
     return value;
 }
 

@@ -33,11 +33,11 @@ OrderedJson write_fix(diagnosis::Diagnostic const& diagnostic, UtcTime now) {
     return value;
 }
 
-OrderedJson write_assumed(diagnosis::Assumed const& assumed) {
+OrderedJson write_assumed(Doubt const& assumed) {
     OrderedJson value;
-    value["id"] = assumed.id;
+    value["id"] = assumption_id(assumed);
     if (!assumed.database.empty()) value["database"] = assumed.database;
-    value["message"] = assumed.sentence;
+    value["message"] = assumption_text(assumed);
     value["instance"] = assumed.server;
     return value;
 }

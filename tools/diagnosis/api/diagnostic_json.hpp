@@ -10,6 +10,6 @@ namespace ssbroute::api {
 formats::OrderedJson write_diagnostic(diagnosis::Diagnostic const& diagnostic, UtcTime now);
 /// The diagnostic must have a fix.
 formats::OrderedJson write_fix(diagnosis::Diagnostic const& diagnostic, UtcTime now);
-formats::OrderedJson write_assumed(diagnosis::Assumed const& assumed);
+formats::OrderedJson write_assumed(Doubt const& assumed);
 
 }  // namespace ssbroute::api

@@ -90,7 +90,7 @@ std::string text_of(diagnosis::Diagnostic const& finding) {
     auto text = finding.message;
     for (auto const& note : finding.notes) text += " " + note;
     text += fmt::format(" {}", finding.advice.empty() ? entry(finding.kind).remedy : finding.advice);
-    for (auto const& one : finding.assumptions) text += " (" + one.sentence + ")";
+    for (auto const& one : finding.assumptions) text += " (" + assumption_text(one) + ")";
     return text;
 }
 
@@ -156,7 +156,8 @@ OrderedJson write_sarif(diagnosis::LintReport const& report, std::vector<formats
     auto notifications = OrderedJson::array();
     for (auto const& one : reported) notifications.push_back(sarif_notification(one));
     for (auto const& one : report.unseen)
-        notifications.push_back({{"level", name(Severity::note)}, {"message", sarif_message(one.sentence)}});
+        notifications.push_back(
+            {{"level", name(Severity::note)}, {"message", sarif_message(assumption_text(one))}});
     OrderedJson const invocation = {{"executionSuccessful", true},
                                     {"toolExecutionNotifications", std::move(notifications)}};
     OrderedJson const driver = {{"name", "ssbroute"}, {"version", version}, {"rules", sarif_rules()}};

@@ -21,8 +21,7 @@ bool is_outcome_of(diagnosis::PathHop const& hop, Outcome const& outcome) {
 }  // namespace
 
 Expected<HopDecision> decision_at(diagnosis::Estate const& estate, diagnosis::PathHop const& hop) {
-    return estate.identifiers()
-        .as_given(estate.routing(estate.index().servers.at(hop.server)))
+    return diagnosis::as_given(estate.routing(estate.index().servers.at(hop.server)))
         .and_then(
             [&](Instance const& instance) { return Scenario::create(instance, hop.message, estate.now()); })
         .map([&](Scenario const& scenario) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "diagnosis/estate/copies.hpp"
+#include "diagnosis/estate/doubt_advice.hpp"
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/fixes/change_check.hpp"
@@ -14,9 +15,9 @@
 #include "diagnosis/fixes/topology.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/host_and_port.hpp"
+#include "diagnosis/walk/assumptions.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/gaps.hpp"
-#include "diagnosis/walk/omitted_input.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -176,8 +177,7 @@ Diagnostic missing_primary(TripHop const& at) {
                                    replica.database),
             .advice = "Check the cluster's quorum, and bring the group online or fail it over.",
             .place = server.place_of(replica.database),
-            .assumptions = {{id(Kind::server_not_given), server.name, replica.database,
-                             "no other server has the primary replica (none was given)"}}};
+            .assumptions = {doubt_about(DoubtReason::primary_ignored).in(server.name, replica.database)}};
 }
 
 // A live route for another broker identifier may lead to the successor of the message's target.
@@ -297,7 +297,8 @@ Diagnostic cause_of(TripHop const& at) {
         for (auto& one : assumptions_of(at.estate, *hop)) add_once(found.assumptions, std::move(one));
     if (auto sender = sender_assumption(at.estate, at.conversation); sender && at.walk.is_return())
         found.assumptions.push_back(std::move(*sender));
-    if (auto note = removal_note(at.estate, at.walk, at.hop)) found.notes.push_back(std::move(*note));
+    if (auto const removal = removal_behind(at.estate, at.walk, at.hop))
+        found.notes.push_back(explanation(at.estate, *removal));
     for (auto& one : assumptions_about_omitted_input(at.estate, at.walk, at.hop))
         add_once(found.assumptions, std::move(one));
     if (auto const& looped = at.hop.decision.looped; looped && looped->route)

@@ -57,7 +57,7 @@ std::vector<Diagnostic> hidden_mistakes(Estate const& without, Conversation cons
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {
             auto const* route = catch_all_taken(hop.decision);
-            if (route == nullptr || hop.doubt) continue;
+            if (route == nullptr || hop.doubt(Effect::uncertain) != nullptr) continue;
             auto const blocked = decided_again(without, walk, hop, limits);
             if (blocked.ending != Ending::not_routed) continue;
             TripHop const at{without, conversation, trip, walk, blocked};

@@ -29,7 +29,7 @@ std::optional<Site> local_owner(TripHop const& at, Route const& route) {
 std::string describe_identifier(TripHop const& at, Route const& route) {
     auto const& identifier = *route.broker_instance;
     auto const& owners = at.estate.sites_with(identifier);
-    if (at.estate.identifiers().is_given(identifier)) {
+    if (!identifier.is_placeholder()) {
         auto const owner = local_owner(at, route);
         return "broker identifier " + identifier.text() + (owner ? " of " + describe_site(at, *owner) : "");
     }
@@ -38,12 +38,11 @@ std::string describe_identifier(TripHop const& at, Route const& route) {
 }
 
 Diagnostic stale(TripHop const& at, Route const& route, Site const& site, std::optional<sql::Fix> fix) {
-    auto const& identifiers = at.estate.identifiers();
     auto const& current = *at.estate.database(site).service_broker_guid;
     return error_at(at, Kind::route_for_another_identifier, &route,
                     fmt::format("Route {} names {}, but service '{}' is in {}, which has {}.", route.name,
                                 describe_identifier(at, route), at.service().text(), describe_site(at, site),
-                                identifiers.is_given(current) ? current.text() : "another one"),
+                                !current.is_placeholder() ? current.text() : "another one"),
                     std::move(fix));
 }
 
@@ -150,7 +149,7 @@ MaybeCause stale_conversation(TripHop const& at) {
 // See MATCH-1. A route for a database that exists is not at fault, and neither is one to another server.
 MaybeCause route_for_another_identifier(TripHop const& at) {
     auto const& identifiers = at.estate.identifiers();
-    if (!at.identifier() || !identifiers.is_given(*at.identifier()) ||
+    if (!at.identifier() || at.identifier()->is_placeholder() ||
         !at.estate.index().tables_with_unclaimed_identifiers.contains(at.table()))
         return std::nullopt;
     auto const destinations = at.destinations();

@@ -23,7 +23,7 @@ constexpr std::array address_kinds = {
         .remedy = "Use the address LOCAL, unless this is intended.",
         .rules = {"LOOP-1", "SCOPE-2", "self-address"},
         .route_column = "address",
-        .depends_on = Unknown::port,
+        .depends_on = DoubtReason::port_assumed,
         .example = R"(
 CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
     FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);
@@ -40,7 +40,7 @@ CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://localhost:402
         .remedy = "Correct the address, or add a LOCAL route to msdb.",
         .rules = {"LOOP-1", "SCOPE-2"},
         .route_column = "address",
-        .depends_on = Unknown::port,
+        .depends_on = DoubtReason::port_assumed,
         .example = R"(
 CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
     FOR SERVICE_BROKER (AUTHENTICATION = WINDOWS);

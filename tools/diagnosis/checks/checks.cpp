@@ -6,6 +6,7 @@
 #include <variant>
 
 #include "diagnosis/lookup.hpp"
+#include "model/ascii.hpp"
 #include "routing/routes_in_scope.hpp"
 #include "text/utf_8.hpp"
 
@@ -94,7 +95,6 @@ std::vector<MatchedSet> matched_sets(Table const& table) {
 Table::Table(Estate const& estate, Server const& of, Database const& whose)
     : owner(of),
       database(whose),
-      identifiers(estate.identifiers()),
       targets(estate.targets(estate.index().servers.at(of.name))),
       live(without_expired(whose.routes, estate.now())),
       router(of.instance, whose, live, estate.now(), dynamic_routing_last()) {
@@ -142,7 +142,12 @@ Diagnostic& Findings::add(Kind kind, Table const& table, std::vector<Route const
                           std::string what, std::string advice, std::optional<Severity> severity) {
     auto& finding = add(kind, table.owner, table.database.name, std::move(what), std::move(advice));
     if (severity) finding.severity = *severity;
-    for (auto const* route : routes) finding.routes.push_back(route->name);
+    // A doubt about all routes does not count, so that unknown dynamic SQL does not hide a faulty definition.
+    auto const& doubts = table.owner.facts(table.database.name).doubts;
+    for (auto const* route : routes) {
+        finding.routes.push_back(route->name);
+        depend_on(finding, doubts.find(Object::route, ascii::lower(route->name)));
+    }
     if (routes.empty()) return finding;
     finding.route_column = entry(kind).route_column;
     finding.place = table.owner.place_of(table.database.name, routes.front()->name);
@@ -162,8 +167,14 @@ Diagnostic& Findings::add(Kind kind, Server const& instance, std::string const& 
     return found_.back();
 }
 
+void depend_on(Diagnostic& finding, Doubt const* doubt) {
+    if (doubt != nullptr && doubt->effect() == Effect::uncertain &&
+        !any_of(finding.assumptions, std::mem_fn(&Doubt::is_about_statement)))
+        finding.assumptions.push_back(doubt->in(finding.server, finding.database));
+}
+
 bool may_have_other_services(Server const& server) {
-    return server.assumed(Unknown::services) != nullptr ||
+    return server.assumed(DoubtReason::services_assumed) != nullptr ||
            any_of(server.instance.databases(), [&](Database const& one) {
                return server.facts(one.name).is_unreadable ||
                       (server.is_standby(one.name) && user_services(one).empty());

@@ -38,7 +38,6 @@ struct MatchedSet {
 struct Table {
     Server const& owner;
     Database const& database;
-    Identifiers const& identifiers;
     /// The instance without standby replicas and assumed senders, which no dialog reaches.
     Instance const& targets;
     /// All routes, those without service name first.
@@ -113,6 +112,9 @@ public:
 private:
     std::vector<Diagnostic> found_;
 };
+
+/// Records that a finding is about a fact, if the doubt is not null. `lint` then reports it as a note.
+void depend_on(Diagnostic& finding, Doubt const* doubt);
 
 /// Whether the server may have services that the input does not show.
 bool may_have_other_services(Server const& server);

@@ -267,7 +267,7 @@ std::string_view column_breaking(DefinitionRule rule, Route const& route) {
 void check_refusals(Table const& table, Route const& route, UtcTime now, Findings& findings) {
     auto definition = definition_at(route, now);
     // Refusals quote the identifier.
-    if (route.broker_instance && !table.identifiers.is_given(*route.broker_instance))
+    if (route.broker_instance && route.broker_instance->is_placeholder())
         definition.broker_instance = "<service_broker_guid>";
     for (auto const& refusal : refusals(definition)) {
         auto const& found = *std::find_if(refused.begin(), refused.end(),

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "diagnosis/assessment/dialog_checks.hpp"
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/estate/listeners.hpp"
 #include "diagnosis/estate/standbys.hpp"
@@ -178,15 +179,6 @@ void check_route_to_replica(Estate const& estate, Site const& table, Route const
 }  // namespace
 
 Topic failover_topic() { return {"Availability groups and mirroring", failover_kinds}; }
-
-Diagnostic replica_on_other_port(Server const& replica, Server const& primary) {
-    auto const& port = replica.endpoint().port;
-    return about_replica(
-        Kind::replica_port_differs, replica, port ? port->place : Place(),
-        fmt::format("Replica {} listens on {}, unlike {}, so messages stop after a failover to it.",
-                    replica.name, replica.port() ? fmt::format("port {}", *replica.port()) : "another port",
-                    primary.name));
-}
 
 std::vector<Diagnostic> failover_risks(Estate const& estate, RoundTrip const& trip) {
     std::vector<Diagnostic> found;

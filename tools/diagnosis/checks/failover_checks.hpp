@@ -11,6 +11,4 @@ namespace ssbroute::diagnosis {
 /// Warnings about the secondary replicas and mirrors of both ends of a conversation between servers.
 std::vector<Diagnostic> failover_risks(Estate const& estate, RoundTrip const& trip);
 
-Diagnostic replica_on_other_port(Server const& replica, Server const& primary);
-
 }  // namespace ssbroute::diagnosis

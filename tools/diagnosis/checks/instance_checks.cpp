@@ -4,8 +4,8 @@
 #include <fmt/format.h>
 #include <unordered_set>
 
+#include "diagnosis/assessment/dialog_checks.hpp"
 #include "diagnosis/checks/checks.hpp"
-#include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/destinations.hpp"
 #include "diagnosis/fixes/change_check.hpp"
@@ -90,7 +90,7 @@ CREATE ROUTE Anywhere WITH ADDRESS = 'TRANSPORT';)",
         .remedy = "Use LOCAL or the address of the intended server.",
         .rules = {"FORWARD-2", "LOOP-1", "LOOP-2"},
         .cause = Kind::forwarding_loop,
-        .depends_on = Unknown::port,
+        .depends_on = DoubtReason::port_assumed,
         .example = R"(
 CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022)
     FOR SERVICE_BROKER (MESSAGE_FORWARDING = ENABLED);
@@ -111,11 +111,13 @@ bool is_in_use(Database const& database) {
 void check_brokers(Estate const& estate, ServerId id, Findings& findings) {
     auto const& server = estate.server(id);
     // Without services or routes, nothing shows which databases need their broker.
-    bool const is_use_unknown =
-        server.assumed(Unknown::services) != nullptr && !any_of(server.instance.databases(), is_in_use);
+    bool const is_use_unknown = server.assumed(DoubtReason::services_assumed) != nullptr &&
+                                !any_of(server.instance.databases(), is_in_use);
     for (auto const& database : server.instance.databases()) {
-        if (auto found = use_of_master(server, database); found && !user_services(database).empty())
+        if (auto found = use_of_master(server, database); found && !user_services(database).empty()) {
+            depend_on(*found, server.facts(database.name).broker.doubt());
             findings.add(std::move(*found));
+        }
         bool const is_msdb = &database == &server.instance.msdb();
         bool const is_needed = is_msdb || is_in_use(database);
         bool const may_be_needed = is_use_unknown && !is_system_database(database.name) &&
@@ -133,7 +135,9 @@ void check_brokers(Estate const& estate, ServerId id, Findings& findings) {
             finding.severity = Severity::warning;
             finding.notes.emplace_back("Its services were not given. If it has none, this is harmless.");
         }
-        if (auto const& setting = server.facts(database.name).broker) finding.place = setting->place;
+        auto const& setting = server.facts(database.name).broker;
+        if (setting) finding.place = setting->place;
+        depend_on(finding, setting.doubt());
         if (auto const* duplicate = duplicate_of(estate, {id, database.name}); duplicate != nullptr)
             finding.notes.push_back(
                 fmt::format("It has the same broker identifier as database {}{}, as after a restore.",
@@ -143,10 +147,12 @@ void check_brokers(Estate const& estate, ServerId id, Findings& findings) {
     }
 }
 
-void check_queues(Server const& server, Findings& findings) {
+void check_queues(Estate const& estate, ServerId id, Findings& findings) {
+    auto const& server = estate.server(id);
+    FactReader facts(estate);
     for (auto const& database : server.instance.databases())
         for (auto const* service : user_services(database)) {
-            auto found = disabled_queue(server, database.name, *service);
+            auto found = disabled_queue(estate, {id, database.name}, *service, facts);
             if (!found || server.is_standby(database.name) || ships_with_msdb(*service)) continue;
             found->service = service->text();
             findings.add(std::move(*found));
@@ -225,13 +231,17 @@ void check_forwarding_disabled(Estate const& estate, Table const& msdb, Findings
                 !is_answered_in_msdb(estate, msdb, *route))
                 routes.push_back(route);
     if (routes.empty()) return;
-    findings.add(
+    auto& finding = findings.add(
         Kind::forwarding_disabled, msdb, routes,
         fmt::format("Incoming messages that use {} are dropped, because message forwarding is disabled.",
                     routes_listed(routes)),
         "If this server is meant to forward messages, set MESSAGE_FORWARDING = ENABLED on its endpoint. Keep "
         "any routes that msdb needs for its own messages, such as server-level event notifications. Other "
         "databases need routes of their own.");
+    if (!msdb.owner.knows_forwarding())
+        finding.assumptions.insert(finding.assumptions.begin(),
+                                   doubt_about(DoubtReason::forwarding_assumed).in(finding.server));
+    depend_on(finding, msdb.owner.endpoint().forwarding.doubt());
 }
 
 // MATCH-5 and FORWARD-2: whoever can connect to the endpoint can have anything passed on.
@@ -279,7 +289,7 @@ Topic instance_topic() { return {"Databases and message forwarding", instance_ki
 void check_instance(Estate const& estate, ServerId id, Findings& findings) {
     check_brokers(estate, id, findings);
     check_services(estate.server(id), estate.targets(id), findings);
-    check_queues(estate.server(id), findings);
+    check_queues(estate, id, findings);
 }
 
 void check_forwarding(Estate const& estate, Table const& msdb, Findings& findings) {

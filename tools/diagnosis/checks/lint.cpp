@@ -1,6 +1,5 @@
 #include "diagnosis/checks/lint.hpp"
 
-#include <fmt/format.h>
 #include <set>
 #include <utility>
 
@@ -9,7 +8,6 @@
 #include "diagnosis/checks/path_checks.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/preview.hpp"
-#include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 
 namespace ssbroute::diagnosis {
@@ -38,30 +36,32 @@ std::vector<Diagnostic> check_tables(Estate const& estate, LintOptions const& op
     return std::move(findings).take();
 }
 
-void add_assumption(Server const& server, Diagnostic& finding) {
-    auto const unknown = entry(finding.kind).depends_on;
-    if (auto const* assumption = unknown ? server.assumed(*unknown) : nullptr)
-        finding.assumptions.push_back(assumed_on(server, *assumption));
-    if (finding.kind == Kind::forwarding_disabled && !server.knows_forwarding())
-        finding.assumptions.push_back({"forwarding-not-given", server.name, "",
-                                       "message forwarding is disabled (the setting was not given)"});
+// A finding about a fact in doubt is only a note.
+void apply_assumptions(Server const& server, Diagnostic& finding) {
+    auto& listed = finding.assumptions;
+    if (any_of(listed, [](Doubt const& one) { return one.effect() == Effect::uncertain; }))
+        finding.severity = Severity::note;
+    auto const reason = entry(finding.kind).depends_on;
+    if (auto const* assumption = reason ? server.assumed(*reason) : nullptr)
+        listed.insert(listed.begin(), *assumption);
 }
 
-void add_unseen_tables(Server const& server, std::vector<Assumed>& unseen) {
+void add_unseen_tables(Server const& server, std::vector<Doubt>& unseen) {
     for (auto const& one : server.background.assumptions) {
         auto const* database =
-            one.unknown == Unknown::routes ? server.instance.database(one.database) : nullptr;
+            one.reason == DoubtReason::routes_assumed ? server.instance.database(one.database) : nullptr;
         // Most people leave the routes of msdb as they are.
         bool const lacks_routes = database != nullptr && database != &server.instance.msdb() &&
                                   has_only_assumed_routes(server, *database);
-        if (lacks_routes || one.unknown == Unknown::statement || one.unknown == Unknown::host_name ||
-            one.unknown == Unknown::lifetimes)
-            unseen.push_back(assumed_on(server, one));
+        if (lacks_routes ||
+            (one.reason != DoubtReason::routes_assumed && one.reason != DoubtReason::services_assumed &&
+             one.reason != DoubtReason::port_assumed))
+            unseen.push_back(one);
     }
     for (auto const& one : server.discarded) unseen.push_back(discard_assumption(server, one.first));
 }
 
-void add_unseen_servers(Estate const& estate, std::vector<Assumed>& unseen) {
+void add_unseen_servers(Estate const& estate, std::vector<Doubt>& unseen) {
     std::set<Address> seen;
     for (ServerId from = 0; from < estate.size(); ++from)
         for (auto const& database : estate.routing(from).databases())
@@ -71,11 +71,11 @@ void add_unseen_servers(Estate const& estate, std::vector<Assumed>& unseen) {
                         any_of(estate.index().hosts.resolve(from, address),
                                [](HostMatch const& one) { return one.has_port; }))
                         continue;
+                    auto const why =
+                        address_ambiguity(estate, from, address).value_or("no given server listens there");
                     unseen.push_back(
-                        {id(Kind::server_not_given), estate.server(from).name, database.name,
-                         fmt::format("route {} was not followed to {} ({})", route->name, address.text(),
-                                     address_ambiguity(estate, from, address)
-                                         .value_or("no given server listens there"))});
+                        doubt_about(DoubtReason::route_not_followed, {route->name, address.text(), why})
+                            .in(estate.server(from).name, database.name));
                 }
 }
 
@@ -83,14 +83,8 @@ void add_unseen_servers(Estate const& estate, std::vector<Assumed>& unseen) {
 
 LintReport lint(Estate const& estate, LintOptions const& options) {
     LintReport report{check_tables(estate, options)};
-    for (auto& finding : report.findings) {
-        auto const& server = estate.server(estate.index().servers.at(finding.server));
-        add_assumption(server, finding);
-        if (auto const doubt = doubt_on_subject(estate, finding)) {
-            finding.severity = Severity::note;
-            finding.assumptions.push_back(assumed_about(server, finding.database, *doubt));
-        }
-    }
+    for (auto& finding : report.findings)
+        apply_assumptions(estate.server(estate.index().servers.at(finding.server)), finding);
     auto paths = check_paths(estate, options, report.findings);
     std::erase_if(report.findings,
                   [&](Diagnostic const& one) { return is_one_of(one.kind, options.ignored); });

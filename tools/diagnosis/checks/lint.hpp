@@ -24,7 +24,7 @@ struct LintReport {
     /// Those of single tables first, by server and database; then those found by following messages.
     std::vector<Diagnostic> findings = {};
     /// What could not be checked, because the input does not give it.
-    std::vector<Assumed> unseen = {};
+    std::vector<Doubt> unseen = {};
     sql::FixPlan plan = {};
     /// The count and age of the waiting messages that no finding describes. Empty if there are none.
     std::string waiting = {};

@@ -25,7 +25,7 @@ constexpr std::array local_route_kinds = {
         .remedy = "Create the service, enable its broker, or correct the route.",
         .rules = {"CHOOSE-2", "CHOOSE-5", "ENABLED-1"},
         .cause = Kind::service_missing,
-        .depends_on = Unknown::services,
+        .depends_on = DoubtReason::services_assumed,
         .example = R"(
 CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'LOCAL';)",
     },
@@ -51,7 +51,7 @@ CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
         .remedy = "Correct BROKER_INSTANCE, or create the service there.",
         .rules = {"LOCATE-1", "LOCATE-4", "identified-database-without-service"},
         .cause = Kind::route_for_another_identifier,
-        .depends_on = Unknown::services,
+        .depends_on = DoubtReason::services_assumed,
         .example_language = "json",
         .example = R"(
 {"sys.databases": [{"name": "Sales", "is_broker_enabled": true,
@@ -182,8 +182,20 @@ private:
                         routes_with_verb(routes, "has", "have"), in_quotes(database->name),
                         in_quotes(service.text()), where),
             "Set BROKER_INSTANCE to the service_broker_guid of the database that has the service.",
-            note_if(table_.owner.assumed(Unknown::services) != nullptr));
+            note_if(table_.owner.assumed(DoubtReason::services_assumed) != nullptr));
         finding.possible_faults = {table_.fault(Kind::route_for_another_service, *routes.front())};
+        depend_on_service(finding, service);
+    }
+
+    void depend_on_service(Diagnostic& finding, ServiceName const& service) const {
+        for (auto const& named : table_.owner.background.facts.databases)
+            depend_on(finding, named.second.doubts.find(Object::service, service.text()));
+    }
+
+    void depend_on_default_route(Diagnostic& finding) const {
+        auto const& doubts = table_.owner.facts(table_.database.name).doubts;
+        depend_on(finding, doubts.find(Object::routing, catch_all));
+        depend_on(finding, doubts.find(Object::route, default_route_key));
     }
 
     // A finding that more input could refute is only a note.
@@ -213,6 +225,7 @@ private:
                         : "Check the service name. If the service is on another server, use that "
                           "server's address.",
             note_if(!is_disabled && may_have_other_services(table_.owner)));
+        depend_on_service(finding, service);
         finding.possible_faults = {is_disabled
                                        ? table_.disabled_broker(*disabled->second)
                                        : table_.fault(Kind::route_for_another_service, *routes.front())};
@@ -233,7 +246,7 @@ private:
         if (disabled != nullptr && is_opaque(*disabled)) return;
         if (disabled == nullptr && may_identify_host(table_.owner, identifier, service))
             return unconfirmed_identifier(routes);
-        auto const shown = table_.identifiers.is_given(identifier) ? " " + in_quotes(identifier.text()) : "";
+        auto const shown = !identifier.is_placeholder() ? " " + in_quotes(identifier.text()) : "";
         auto const owner =
             disabled != nullptr
                 ? fmt::format("database {}, where Service Broker is disabled", in_quotes(disabled->name))
@@ -329,9 +342,10 @@ private:
         if (table_.database.name == "master" || local_catch_all_ != nullptr) return;
         if (is_opaque(table_.database)) return;
         if (table_.is_msdb() && exposes_services()) return check_database_mail();
-        findings_.add(Kind::auto_created_local_missing, table_, {}, what_is_missing(),
-                      "Create a LOCAL route for each service that should be reachable. To make all of them "
-                      "reachable, run CREATE ROUTE AutoCreatedLocal WITH ADDRESS = 'LOCAL'.");
+        depend_on_default_route(findings_.add(
+            Kind::auto_created_local_missing, table_, {}, what_is_missing(),
+            "Create a LOCAL route for each service that should be reachable. To make all of them "
+            "reachable, run CREATE ROUTE AutoCreatedLocal WITH ADDRESS = 'LOCAL'."));
     }
 
     // The procedures of msdb begin a dialog with this service for each mail.
@@ -345,6 +359,7 @@ private:
             "If you use these features, create a LOCAL route for this service and for each notified service. "
             "Restoring AutoCreatedLocal would expose every service to incoming messages.");
         finding.service = database_mail;
+        depend_on_default_route(finding);
     }
 
     static bool is_as_made(Route const& route) {

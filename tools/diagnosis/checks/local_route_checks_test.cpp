@@ -3,6 +3,7 @@
 #include <optional>
 
 #include "diagnosis/checks/lint_testing.hpp"
+#include "model/stand_in.hpp"
 
 namespace ssbroute::test {
 namespace {
@@ -203,11 +204,12 @@ TEST(LocalRouteChecks, AnUnreadableDatabaseMayHaveTheService) {
 }
 
 TEST(LocalRouteChecks, AStandInIdentifierIsNeverShown) {
-    constexpr auto stand_in = "00000000-0000-0000-0000-000000000001";
-    auto const findings =
-        findings_of({beside_svc({to_svc().with(stand_in), route("Unnamed").with(stand_in)})});
+    auto const stand_in = stand_in_identifier(1);
+    std::vector<Route> routes = {to_svc(), route("Unnamed")};
+    for (auto& one : routes) one.broker_instance = stand_in;
+    auto const findings = findings_of({beside_svc(routes)});
     EXPECT_THAT(findings, Not(IsEmpty()));
-    for (auto const& finding : findings) EXPECT_THAT(finding.message, Not(HasSubstr(stand_in)));
+    for (auto const& finding : findings) EXPECT_THAT(finding.message, Not(HasSubstr(stand_in.text())));
 }
 
 }  // namespace

@@ -33,7 +33,7 @@ CREATE ROUTE ToStock WITH SERVICE_NAME = 'stock', ADDRESS = 'LOCAL';)",
         .remedy = "Use the name from CREATE SERVICE.",
         .rules = {"NAME-1", "MATCH-2"},
         .route_column = "remote_service_name",
-        .depends_on = Unknown::services,
+        .depends_on = DoubtReason::services_assumed,
         .example = R"(
 CREATE ROUTE ToStock WITH SERVICE_NAME = 'ToStock', ADDRESS = 'TCP://parts:4022';)",
     },

@@ -9,18 +9,18 @@
 #include <span>
 #include <utility>
 
+#include "diagnosis/assessment/assessment.hpp"
 #include "diagnosis/backlog.hpp"
 #include "diagnosis/causes/cause.hpp"
-#include "diagnosis/checks/dialog_checks.hpp"
 #include "diagnosis/checks/probes.hpp"
 #include "diagnosis/checks/return_route_checks.hpp"
 #include "diagnosis/estate/copies.hpp"
+#include "diagnosis/estate/doubt_advice.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/moves.hpp"
 #include "diagnosis/preview.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/topics.hpp"
-#include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/first_outcomes.hpp"
 
@@ -169,7 +169,7 @@ public:
                                           : std::vector<Diagnostic>();
             for (auto const& cause : plan.causes[index]) report(index, cause);
             if (one.is_implied) continue;
-            auto const problems = check_dialog(plan.fixed, one, round_trip(plan.fixed, one));
+            auto const problems = assess(plan.fixed, one).problems;
             for (auto const& problem : problems) report(index, problem);
             report_status(index, !plan.causes[index].empty(), problems);
             count_waiting(index);
@@ -304,7 +304,7 @@ private:
         auto const& one = conversations_[index];
         auto const symptom = symptom_of(estate_, one);
         if (symptom == Symptom::none || symptom == Symptom::unknown || symptom == Symptom::backlog) return;
-        auto const trip = round_trip(estate_, one);
+        auto const trip = follow(estate_, one);
         if (has_cause && is_explained_by(symptom, trip)) return;
         auto const outcomes = first_outcomes(
             *Scenario::create(estate_.targets(one.server), one.message, estate_.now()), estate_.profile());
@@ -368,28 +368,27 @@ private:
     // its note names only the statement.
     void report_doubts(std::size_t index) {
         auto const& one = conversations_[index];
-        auto const trip = disregarding_doubts(round_trip(estate_, one));
-        auto doubts = doubts_on_dialog(estate_, one, trip);
-        if (auto const on_path = doubt_on_path(trip)) add_once(doubts, *on_path);
+        auto assessment =
+            assess(estate_, one, disregarding_doubts(round_trip(estate_, one)), first_message_checks);
+        auto const& trip = assessment.trip;
         for (auto const& walk : trip.walks)
             for (auto const& hop : walk.hops) {
-                if (!hop.doubt || !hop.is_blocked()) continue;
+                auto const* doubt = hop.doubt(Effect::uncertain);
+                if (doubt == nullptr || !hop.is_blocked()) continue;
                 auto cause = cause_of({estate_, one, trip, walk, hop});
                 cause.message.insert(0, "In doubt: ");
                 cause.severity = Severity::note;
                 cause.fix.reset();
-                cause.advice = gap_of(estate_, *hop.doubt).sentence;
+                cause.advice = sentence(*doubt);
                 report(index, cause);
-                std::erase(doubts, *hop.doubt);
+                std::erase_if(assessment.doubts,
+                              [&](Doubt const& other) { return other == doubt->in(other.server); });
             }
-        if (one.is_implied) return;
-        for (auto const& doubt : doubts) {
-            auto const gap = gap_of(estate_, doubt);
-            report(index, {.kind = gap.kind,
-                           .server = estate_.server(one.server).name,
-                           .message = gap.sentence,
-                           .advice = gap.advice,
-                           .place = doubt.place});
+        for (auto const& doubt : assessment.doubts) {
+            if (one.is_implied || !doubt.is_about_statement()) continue;
+            auto note = note_about(estate_, doubt.in(estate_.server(one.server).name));
+            note.place = doubt.place;
+            report(index, note);
         }
     }
 

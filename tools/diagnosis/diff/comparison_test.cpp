@@ -354,7 +354,7 @@ TEST(Comparison, MissesNoEffectOfASingleChange) {
     Dice dice;
     int differing = 0;
     for (int round = 0; round < 200; ++round) {
-        auto parts = diagnosis::parts_of(some_instance(dice).made());
+        auto parts = parts_of(some_instance(dice).made());
         parts.databases.front().service_broker_guid = BrokerIdentifier(guid_2);
         change_something(parts, dice);
         auto const first = Instance::create(parts).value();

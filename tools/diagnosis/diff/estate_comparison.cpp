@@ -38,11 +38,11 @@ std::vector<ServerPair> paired_by_name(std::vector<Server>& first, std::vector<S
 
 // An assumption made for both sides cancels out. A statement that was not evaluated never does.
 void add_caveats(ComparedSide side, Server const& server, Server const& other, EstateComparison& result) {
-    std::set<std::pair<Unknown, std::string>> shared;
+    std::set<std::pair<std::string_view, std::string>> shared;
     for (auto const& one : other.background.assumptions)
-        shared.emplace(one.unknown, ascii::lower(one.database));
+        shared.emplace(assumption_id(one), ascii::lower(one.database));
     for (auto const& one : server.background.assumptions)
-        if (one.unknown == Unknown::statement || !shared.contains({one.unknown, ascii::lower(one.database)}))
+        if (one.is_about_statement() || !shared.contains({assumption_id(one), ascii::lower(one.database)}))
             result.assumptions.push_back({side, server.name, one});
 }
 

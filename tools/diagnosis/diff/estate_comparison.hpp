@@ -30,7 +30,7 @@ struct EstateComparison {
     struct Caveat {
         ComparedSide side;
         std::string server;
-        Assumption assumption;
+        Doubt assumption;
     };
 
     std::vector<std::string> servers_only_in_first;

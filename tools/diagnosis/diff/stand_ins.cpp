@@ -19,33 +19,26 @@ class Renumbering {
 public:
     void assign(Server const* server, std::string const& database, BrokerIdentifier const& identifier) {
         databases_.emplace(std::pair(server, database), identifier);
-        if (auto const old = identifier_in(server, database)) in_routes_.emplace(*old, identifier);
+        if (auto const old = identifier_in(server, database)) replaced_.emplace(*old, identifier);
     }
 
     void apply_to(Server* server) const {
         if (server == nullptr || databases_.empty()) return;
-        auto parts = parts_of(server->instance);
+        auto parts = with_identifiers(server->instance, [&](std::optional<BrokerIdentifier>& identifier) {
+            if (identifier && replaced_.contains(*identifier)) identifier = replaced_.at(*identifier);
+        });
         for (auto& database : parts.databases) {
-            if (auto const found = databases_.find({server, database.name}); found != databases_.end())
-                database.service_broker_guid = found->second;
-            database.routes = renumbered(database.routes);
+            auto const found = databases_.find({server, database.name});
+            database.service_broker_guid =
+                found != databases_.end() ? found->second : identifier_in(server, database.name);
         }
         // This fails if another database has the real identifier by now. The two do differ then.
         if (auto instance = Instance::create(std::move(parts))) server->instance = std::move(*instance);
     }
 
 private:
-    [[nodiscard]] RoutingTable renumbered(RoutingTable const& table) const {
-        std::vector<Route> routes;
-        for (auto const* route : table.as_given()) {
-            auto& identifier = routes.emplace_back(*route).broker_instance;
-            if (identifier && in_routes_.contains(*identifier)) identifier = in_routes_.at(*identifier);
-        }
-        return RoutingTable(std::move(routes));
-    }
-
     std::map<std::pair<Server const*, std::string>, BrokerIdentifier> databases_;
-    std::map<BrokerIdentifier, BrokerIdentifier> in_routes_;
+    std::map<BrokerIdentifier, BrokerIdentifier> replaced_;
 };
 
 std::vector<Database const*> databases_with_stand_in(Server const* server) {

@@ -59,7 +59,7 @@ bool has_unknown_services(Estate const& estate, Site const& site) {
     // Only an export gives the identifier. A script that creates no service in a database describes it fully.
     return server.facts(site.database).is_unreadable ||
            (server.facts(site.database).services.empty() && server.knows_identifier(site.database) &&
-            server.assumed(Unknown::services) != nullptr);
+            server.assumed(DoubtReason::services_assumed) != nullptr);
 }
 
 bool has_other_identifier(Estate const& estate, Site const& site, Addressee const& addressee) {

@@ -70,7 +70,6 @@ void index_conversations(std::vector<Conversation> conversations, EstateIndex& i
                 dialog.enqueue_time = std::min(dialog.enqueue_time.value_or(*sent), *sent);
             continue;
         }
-        index.identifiers.add(one.message);
         if (auto const& message = one.message; message.origin_database && message.to_broker_instance)
             (message.sent_by == SentBy::initiator
                  ? index.addressed
@@ -95,7 +94,7 @@ void add_sending_services(std::vector<Server>& servers, EstateIndex& index) {
             continue;
         bool const is_dialog = one.dialog.source == MessageSource::dialog;
         if (is_dialog ? server.lacks_service(*origin, *one.from_service)
-                      : server.assumed(Unknown::services) == nullptr)
+                      : server.assumed(DoubtReason::services_assumed) == nullptr)
             continue;
         missing[one.server][*origin].insert(*one.from_service);
         auto& services = is_dialog ? index.assumed_services : proven;
@@ -197,7 +196,7 @@ void index_databases(ServerId id, Instance const& instance, EstateIndex& index) 
 
 void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
     for (auto const& [name, facts] : estate.server(id).background.facts.databases) {
-        if (!facts.doubted_services.empty() || facts.broker.doubt() != nullptr)
+        if (!facts.doubts.of(Object::service).empty() || facts.broker.doubt() != nullptr)
             index.doubted_databases[id].push_back(name);
         if (facts.role || facts.is_unreadable) index.replicas_and_unread_databases[id].push_back(name);
     }
@@ -205,7 +204,7 @@ void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
         if (Site site{id, database.name}; has_unknown_services(estate, site))
             index.unlisted_databases[id].push_back(std::move(site));
     for (auto const& database : estate.targets(id).databases()) {
-        if (auto const& doubt = estate.server(id).facts(database.name).doubted_identifier)
+        if (auto const* doubt = estate.server(id).facts(database.name).doubts.find(Object::identifier))
             for (auto const& service : database.services) index.doubted_identifiers.emplace(service, *doubt);
         for (auto const* route : database.routes.as_given())
             if (route->broker_instance && estate.sites_with(*route->broker_instance).empty())
@@ -286,6 +285,7 @@ Expected<Estate> Estate::create(std::vector<Server> servers, std::vector<Convers
     for (ServerId id = 0; id < servers.size(); ++id) {
         index->servers.emplace(servers[id].name, id);
         servers[id].identified = identified_databases(servers[id].instance);
+        for (auto& one : servers[id].background.assumptions) one.server = servers[id].name;
         link_server(id, servers[id], *index);
         nodes->push_back(std::make_shared<Node const>(id, std::move(servers[id]), *index));
         index_databases(id, estate.targets(id), *index);
@@ -370,7 +370,7 @@ std::map<std::string, sql::ServerCheck, std::less<>> server_checks(Estate const&
         auto const& server = estate.server(id);
         sql::ServerCheck check{server.own_names()};
         for (auto const& one : server.instance.databases())
-            if (!is_system_database(one.name) && one.name != unnamed_database &&
+            if (!is_system_database(one.name) && !server.is_unnamed(one.name) &&
                 check.databases.size() < most_databases)
                 check.databases.push_back(one.name);
         checks.emplace(server.connection_name(), std::move(check));

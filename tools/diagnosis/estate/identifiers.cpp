@@ -7,24 +7,23 @@
 
 namespace ssbroute::diagnosis {
 
-void Identifiers::add(ServerId server, Instance const& routing) {
-    for (auto const& database : routing.databases()) {
-        record(database.service_broker_guid);
-        if (database.service_broker_guid)
-            owners_[database.service_broker_guid->canonical()].push_back({server, database.name});
-        for (auto const* route : database.routes.as_given()) record(route->broker_instance);
-    }
+namespace {
+
+void hide(std::optional<BrokerIdentifier>& identifier) {
+    if (identifier && identifier->is_placeholder()) identifier.reset();
 }
 
-void Identifiers::add(Message const& message) { record(message.to_broker_instance); }
+}  // namespace
 
-void Identifiers::record(std::optional<BrokerIdentifier> const& identifier) {
-    if (identifier && is_stand_in(*identifier)) not_given_.insert(*identifier);
+void Identifiers::add(ServerId server, Instance const& routing) {
+    for (auto const& database : routing.databases())
+        if (database.service_broker_guid)
+            owners_[database.service_broker_guid->canonical()].push_back({server, database.name});
 }
 
 IdentifierState Identifiers::state_of(BrokerIdentifier const& identifier) const {
     bool const has_owner = !owners(identifier).empty();
-    if (is_given(identifier)) return has_owner ? IdentifierState::owned : IdentifierState::unclaimed;
+    if (!identifier.is_placeholder()) return has_owner ? IdentifierState::owned : IdentifierState::unclaimed;
     return has_owner ? IdentifierState::not_given : IdentifierState::replaced;
 }
 
@@ -32,27 +31,13 @@ std::vector<Site> const& Identifiers::owners(BrokerIdentifier const& identifier)
     return values_of(owners_, identifier.canonical());
 }
 
-void Identifiers::hide(std::optional<BrokerIdentifier>& identifier) const {
-    if (identifier && !is_given(*identifier)) identifier.reset();
-}
-
-Message Identifiers::as_given(Message message) const {
+Message as_given(Message message) {
     hide(message.to_broker_instance);
     return message;
 }
 
-Expected<Instance> Identifiers::as_given(Instance const& instance) const {
-    auto parts = parts_of(instance);
-    for (auto& database : parts.databases) {
-        hide(database.service_broker_guid);
-        std::vector<Route> routes;
-        for (auto const* route : database.routes.as_given())
-            hide(routes.emplace_back(*route).broker_instance);
-        auto table = RoutingTable::create(std::move(routes));
-        if (!table) return tl::unexpected(std::move(table.error()));
-        database.routes = std::move(*table);
-    }
-    return Instance::create(std::move(parts));
+Expected<Instance> as_given(Instance const& instance) {
+    return Instance::create(with_identifiers(instance, hide));
 }
 
 std::set<std::string, std::less<>> identified_databases(Instance const& instance) {

@@ -24,28 +24,20 @@ enum class IdentifierState : std::uint8_t {
 
 class Identifiers {
 public:
-    /// Adds the identifiers in the databases and routes of a server's instance for the oracle.
+    /// Adds the identifiers in the databases of a server's instance for the oracle.
     void add(ServerId server, Instance const& routing);
-    void add(Message const& message);
 
     [[nodiscard]] IdentifierState state_of(BrokerIdentifier const& identifier) const;
-    [[nodiscard]] bool is_given(BrokerIdentifier const& identifier) const {
-        return !not_given_.contains(identifier);
-    }
     /// Includes disabled databases.
     [[nodiscard]] std::vector<Site> const& owners(BrokerIdentifier const& identifier) const;
 
-    /// Copies that can be shown to users: they lack the identifiers that were not given.
-    [[nodiscard]] Message as_given(Message message) const;
-    [[nodiscard]] Expected<Instance> as_given(Instance const& instance) const;
-
 private:
-    void record(std::optional<BrokerIdentifier> const& identifier);
-    void hide(std::optional<BrokerIdentifier>& identifier) const;
-
     std::unordered_map<std::string, std::vector<Site>> owners_;  // by canonical spelling
-    std::set<BrokerIdentifier> not_given_;
 };
+
+/// Copies that can be shown to users: they lack the identifiers that were not given.
+Message as_given(Message message);
+Expected<Instance> as_given(Instance const& instance);
 
 /// The names of the databases whose identifier the input gives.
 std::set<std::string, std::less<>> identified_databases(Instance const& instance);

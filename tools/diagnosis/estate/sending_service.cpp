@@ -1,6 +1,5 @@
 #include "diagnosis/estate/sending_service.hpp"
 
-#include <fmt/format.h>
 #include <string>
 
 #include "diagnosis/lookup.hpp"
@@ -18,12 +17,11 @@ std::optional<Site> site_of_assumed_sender(Estate const& estate, Conversation co
 
 }  // namespace
 
-std::optional<Assumed> sender_assumption(Estate const& estate, Conversation const& conversation) {
+std::optional<Doubt> sender_assumption(Estate const& estate, Conversation const& conversation) {
     auto const site = site_of_assumed_sender(estate, conversation);
     if (!site) return std::nullopt;
-    return Assumed{id(Unknown::services), estate.server(site->server).name, site->database,
-                   fmt::format("'{}' has the sending service '{}' (the input does not define it)",
-                               site->database, conversation.from_service->text())};
+    return doubt_about(DoubtReason::sender_assumed, {conversation.from_service->text()})
+        .in(estate.server(site->server).name, site->database);
 }
 
 bool lacks_sender(Estate const& estate, Conversation const& conversation) {

@@ -11,7 +11,7 @@
 namespace ssbroute::diagnosis {
 
 /// The assumption that the sending service exists, unless the input shows that it does.
-std::optional<Assumed> sender_assumption(Estate const& estate, Conversation const& conversation);
+std::optional<Doubt> sender_assumption(Estate const& estate, Conversation const& conversation);
 
 /// Whether BEGIN DIALOG fails because its database does not have the sending service.
 bool lacks_sender(Estate const& estate, Conversation const& conversation);

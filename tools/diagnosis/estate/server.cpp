@@ -40,9 +40,9 @@ Place Server::place_of(std::string_view database, std::string_view route) const 
     return found == known.routes.end() ? known.place : found->second;
 }
 
-Assumption const* Server::assumed(Unknown unknown, std::string_view database) const {
+Doubt const* Server::assumed(DoubtReason reason, std::string_view database) const {
     for (auto const& one : background.assumptions)
-        if (one.unknown == unknown &&
+        if (one.reason == reason &&
             (one.database.empty() || ascii::equal_without_case(one.database, database)))
             return &one;
     return nullptr;
@@ -50,7 +50,7 @@ Assumption const* Server::assumed(Unknown unknown, std::string_view database) co
 
 std::optional<int> Server::port() const {
     if (endpoint().port) return endpoint().port->value;
-    if (instance.addresses().empty() || assumed(Unknown::port) != nullptr) return std::nullopt;
+    if (instance.addresses().empty() || assumed(DoubtReason::port_assumed) != nullptr) return std::nullopt;
     return host_and_port(instance.addresses().front().text()).port;
 }
 
@@ -73,16 +73,16 @@ bool Server::is_standby(std::string_view database) const {
 }
 
 bool Server::is_service_in_doubt(std::string_view database, ServiceName const& service) const {
-    auto const& doubted = facts(database).doubted_services;
-    return doubted.contains(service.text()) || doubted.contains(any_name);
+    auto const& doubts = facts(database).doubts;
+    return doubts.has(Object::service, service.text()) || doubts.has(Object::service);
 }
 
 bool Server::lacks_service(std::string const& database, ServiceName const& service) const {
     auto const& known = facts(database);
     if (has_service(*instance.database(database), service) || is_service_in_doubt(database, service))
         return false;
-    return known.has_service_list || assumed(Unknown::services) == nullptr ||
-           known.dropped_services.contains(service.text());
+    return known.has_service_list || assumed(DoubtReason::services_assumed) == nullptr ||
+           known.doubts.has(Object::service, service.text(), DoubtReason::service_dropped);
 }
 
 Instance Server::active_instance() const {
@@ -160,13 +160,6 @@ std::vector<ServiceName const*> user_services(Database const& database) {
     for (auto const& service : database.services)
         if (!is_built_in(service)) services.push_back(&service);
     return services;
-}
-
-InstanceParts parts_of(Instance const& instance) {
-    return {instance.message_forwarding(),
-            {instance.addresses().begin(), instance.addresses().end()},
-            {instance.pending_route_requests().begin(), instance.pending_route_requests().end()},
-            {instance.databases().begin(), instance.databases().end()}};
 }
 
 }  // namespace ssbroute::diagnosis

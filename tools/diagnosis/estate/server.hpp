@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "diagnosis/model/background.hpp"
+#include "diagnosis/model/instance_parts.hpp"
 #include "model/instance.hpp"
 
 namespace ssbroute::diagnosis {
@@ -41,8 +42,13 @@ struct Server {
     /// Where a route is defined; failing that, its database.
     [[nodiscard]] Place place_of(std::string_view database, std::string_view route = {}) const;
 
-    /// The assumption of this kind about the database or the whole server; nullptr if none was needed.
-    [[nodiscard]] Assumption const* assumed(Unknown unknown, std::string_view database = {}) const;
+    /// Whether the database stands for the one that scripts without USE run in.
+    [[nodiscard]] bool is_unnamed(std::string_view database) const {
+        return database == unnamed_database && !facts(database).has_literal_name;
+    }
+
+    /// The assumption for this reason about the database or the whole server; nullptr if none was needed.
+    [[nodiscard]] Doubt const* assumed(DoubtReason reason, std::string_view database = {}) const;
     /// The endpoint's port, unless it is only assumed.
     [[nodiscard]] std::optional<int> port() const;
     /// Whether the endpoint is known to be missing, stopped or disabled.
@@ -87,8 +93,5 @@ bool has_service(Database const& database, ServiceName const& service);
 
 /// The services of a database, without the built-in ones.
 std::vector<ServiceName const*> user_services(Database const& database);
-
-/// The parts from which a changed copy of the instance can be created.
-InstanceParts parts_of(Instance const& instance);
 
 }  // namespace ssbroute::diagnosis

@@ -14,9 +14,10 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/model/server_identity.hpp"
-#include "diagnosis/walk/doubts.hpp"
+#include "diagnosis/walk/assumptions.hpp"
+#include "diagnosis/walk/decision_facts.hpp"
 #include "diagnosis/walk/gaps.hpp"
-#include "diagnosis/walk/omitted_input.hpp"
+#include "model/ascii.hpp"
 #include "routing/route_definition.hpp"
 
 namespace ssbroute::diagnosis {
@@ -87,10 +88,17 @@ std::optional<Objection> may_be_standby(Proposal const& proposal) {
 std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
     auto const& server = proposal.server();
     auto const& database = proposal.site.database;
-    if (auto const doubt = doubt_on(proposal.at.estate, proposal.cause))
-        return Objection{Condition::verifiable, fmt::format("This depends on {}.", describe(*doubt))};
+    auto const& cause = proposal.cause;
+    Site const table{proposal.at.estate.index().servers.at(cause.server), cause.database};
+    auto const& owner = proposal.at.estate.server(table.server);
+    if (owner.is_unnamed(table.database)) return objection_for(missing_use(owner));
+    FactReader facts(proposal.at.estate);
+    for (auto const& route : cause.routes)
+        if (facts.read(table, Object::route, ascii::lower(route)) || facts.read(table, Object::route))
+            return objection_for(facts.take().front());
+    if (auto const gap = export_gap(owner, table.database)) return objection_for(*gap);
     if (proposal.changes_route() && lacks_exported_routes(server, *server.instance.database(database)))
-        return Objection{Condition::verifiable, routes_gap(database).sentence};
+        return objection_for(doubt_about(DoubtReason::routes_not_given, {database}));
     return std::nullopt;
 }
 

@@ -63,7 +63,7 @@ std::string describe_candidate(Estate const& estate, CandidateLink const& link, 
         facts.emplace_back("it is not online");
     auto const& identifier = *database.service_broker_guid;
     return fmt::format("{} {}{}: {}.", is_target ? "Target" : "Sending", site_name(estate, site),
-                       estate.identifiers().is_given(identifier) ? " (" + identifier.text() + ")" : "",
+                       !identifier.is_placeholder() ? " (" + identifier.text() + ")" : "",
                        fmt::join(facts, "; "));
 }
 

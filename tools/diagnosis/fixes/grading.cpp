@@ -33,8 +33,8 @@ void add_note(sql::Fix& fix, std::string_view note) {
     fix.note += note;
 }
 
-sql::Fix with_assumptions(sql::Fix fix, std::vector<Assumed> const& assumptions) {
-    for (auto const& one : assumptions) add_note(fix, "This assumes that " + one.sentence + ".");
+sql::Fix with_assumptions(sql::Fix fix, std::vector<Doubt> const& assumptions) {
+    for (auto const& one : assumptions) add_note(fix, "This assumes that " + assumption_text(one) + ".");
     return fix;
 }
 

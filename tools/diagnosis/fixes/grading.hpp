@@ -29,13 +29,15 @@ struct Objection {
     std::string question = {};
 };
 
+inline Objection objection_for(Doubt const& doubt) { return {Condition::verifiable, sentence(doubt)}; }
+
 /// Makes the fix executable if there is no objection, and otherwise states the objection in its note.
 void grade(sql::Fix& fix, std::optional<Objection> const& objection);
 
 void add_note(sql::Fix& fix, std::string_view note);
 
 /// The fix as a script shows it, with a note for each assumption.
-sql::Fix with_assumptions(sql::Fix fix, std::vector<Assumed> const& assumptions);
+sql::Fix with_assumptions(sql::Fix fix, std::vector<Doubt> const& assumptions);
 
 /// For a statement with a placeholder, which is never executable.
 void ask_for_value(sql::Fix& fix, std::string_view how);

@@ -20,7 +20,7 @@ TEST_F(Grading, AnEndpointIsNotStartedForADatabaseWhoseRoutesWereNotExported) {
     hosts["shop"].databases["Billing"] = {guid_3, {"Invoices"}};
     stop_endpoint("shop");
     EXPECT_TRUE(has_executable_fix());
-    hosts["shop"].background.assumptions = {{Unknown::routes, "Billing", ""}};
+    hosts["shop"].background.assumptions = {{.reason = DoubtReason::routes_assumed, .database = "Billing"}};
     EXPECT_EQ(failed_condition(), Condition::verifiable);
     EXPECT_THAT(note(), HasSubstr("Billing"));
 }
@@ -40,7 +40,7 @@ TEST_F(Grading, ALoadBalancedSetIsNotWidenedWhileItsSendersAreUnknown) {
     order.message.to_broker_instance.emplace(guid_3);
     hosts["office"].databases["Billing"] = {guid_4};
     EXPECT_TRUE(has_executable_fix());
-    hosts["office"].background.assumptions = {{Unknown::services, "", ""}};
+    hosts["office"].background.assumptions = {{.reason = DoubtReason::services_assumed}};
     EXPECT_EQ(failed_condition(), Condition::harmless);
 }
 
@@ -143,7 +143,7 @@ TEST_F(Grading, ARouteIsNotAddedInFrontOfADatabaseWithUnknownServices) {
     facts("shop", "Sales").services["Orders"] = {};
     hosts["shop"].databases["Unlisted"] = {guid_3};
     EXPECT_TRUE(has_executable_fix());
-    hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
+    hosts["shop"].background.assumptions = {{.reason = DoubtReason::services_assumed}};
     EXPECT_EQ(failed_condition(), Condition::verifiable);
     EXPECT_THAT(note(), HasSubstr("Unlisted"));
 }

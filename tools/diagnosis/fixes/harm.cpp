@@ -11,7 +11,7 @@
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
-#include "diagnosis/walk/omitted_input.hpp"
+#include "diagnosis/walk/assumptions.hpp"
 #include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::diagnosis {

@@ -12,8 +12,7 @@
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
-#include "diagnosis/walk/gaps.hpp"
-#include "diagnosis/walk/omitted_input.hpp"
+#include "diagnosis/walk/assumptions.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -56,8 +55,8 @@ private:
 
     // One end's route establishes a link. Databases on one server need none.
     [[nodiscard]] MaybeObjection has_no_route(CandidateLink const& link, Hop const& delivery) const {
-        if (delivery.gap && link.out.reach < Reach::destination)
-            return Objection{Condition::verifiable, delivery.gap->sentence};
+        if (auto const* gap = delivery.why_unknown(); gap != nullptr && link.out.reach < Reach::destination)
+            return objection_for(*gap);
         if (link.support() > 0) return std::nullopt;
         return Objection{Condition::established,
                          fmt::format("No route connects {} with {}.", name(link.sender), name(link.target))};
@@ -196,8 +195,7 @@ private:
         auto sites = given_.sites_with(service);
         for (auto const& [server, databases] : given_.index().doubted_databases)
             for (auto const& database : databases)
-                if (auto const& doubted = given_.server(server).facts(database).doubted_services;
-                    doubted.contains(service.text()) || doubted.contains(std::string(any_name)))
+                if (given_.server(server).is_service_in_doubt(database, service))
                     sites.push_back({server, database});
         std::erase_if(sites, [&](Site const& site) {
             return is_same_database(given_, end, site) || is_dormant_copy(given_, site);

@@ -66,7 +66,7 @@ public:
     void expect_listed(std::string const& sentence) const {
         auto const found = diagnosis::diagnose(estate()).value();
         EXPECT_THAT(found.answers.front().assumptions,
-                    testing::Contains(testing::Field(&diagnosis::Assumed::sentence, sentence)));
+                    testing::Contains(testing::ResultOf(assumption_text, sentence)));
         ASSERT_EQ(found.plan.steps.size(), 1U);
         EXPECT_THAT(found.plan.steps.front().fix.note, HasSubstr(sentence));
     }

@@ -116,7 +116,7 @@ TEST_F(ObjectionWording, NewDestination) {
 TEST_F(ObjectionWording, UnknownSenders) {
     add_unrouted_target();
     hosts["office"].databases["Billing"] = {guid_4};
-    hosts["office"].background.assumptions = {{Unknown::services, "", ""}};
+    hosts["office"].background.assumptions = {{.reason = DoubtReason::services_assumed}};
     EXPECT_THAT(note(), HasSubstr("database Billing on office, whose services are unknown"));
 }
 
@@ -137,13 +137,13 @@ TEST_F(ObjectionWording, PossibleSecondaryReplica) {
 TEST_F(ObjectionWording, DoubtedStatement) {
     sales.routes.clear();
     facts("depot", "Parts").services["Stock"].is_queue_enabled.put_in_doubt({{"depot.sql", 7}, "IF @on = 1"});
-    EXPECT_THAT(note(), HasSubstr("This depends on depot.sql:7"));
+    EXPECT_THAT(note(), HasSubstr("could not be evaluated: depot.sql:7"));
 }
 
 TEST_F(ObjectionWording, RoutesNotGiven) {
     stop_endpoint("depot");
     hosts["depot"].databases["Billing"] = {guid_3, {"Invoices"}};
-    hosts["depot"].background.assumptions = {{Unknown::routes, "Billing", ""}};
+    hosts["depot"].background.assumptions = {{.reason = DoubtReason::routes_assumed, .database = "Billing"}};
     EXPECT_THAT(note(), HasSubstr("database Billing, whose routes were not given"));
 }
 
@@ -151,7 +151,7 @@ TEST_F(ObjectionWording, ServicesNotGiven) {
     sales.routes.clear();
     facts("shop", "Sales").services["Orders"] = {};
     hosts["shop"].databases["Unlisted"] = {guid_3};
-    hosts["shop"].background.assumptions = {{Unknown::services, "", ""}};
+    hosts["shop"].background.assumptions = {{.reason = DoubtReason::services_assumed}};
     EXPECT_THAT(note(), HasSubstr("database Unlisted, whose services were not given"));
 }
 

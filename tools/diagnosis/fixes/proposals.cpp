@@ -106,7 +106,7 @@ void choose_identifier(TripHop const& at, Route& route, sql::Fix& fix) {
     auto const existing = at.routes().named(at.service().text());
     auto& identifier = route.broker_instance;
     if (route.address.is_local() && existing.empty()) identifier.reset();
-    if (identifier && !at.estate.identifiers().is_given(*identifier)) {
+    if (identifier && identifier->is_placeholder()) {
         auto const& sites = at.estate.sites_with(*identifier);
         identifier.reset();
         if (sites.empty() || route.address.is_local() || !has_namesake_elsewhere(at, sites.front())) return;

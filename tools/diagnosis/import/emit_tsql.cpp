@@ -47,7 +47,7 @@ std::span<Address const> given_addresses(ImportedInstance const& one) {
     auto const& assumptions = one.background.assumptions;
     bool const is_port_assumed =
         std::any_of(assumptions.begin(), assumptions.end(),
-                    [](Assumption const& assumption) { return assumption.unknown == Unknown::port; });
+                    [](Doubt const& assumption) { return assumption.reason == DoubtReason::port_assumed; });
     return is_port_assumed ? std::span<Address const>() : one.instance.addresses();
 }
 
@@ -219,8 +219,8 @@ void InstanceWriter::write_services(Database const& database) {
 void InstanceWriter::write_routes(Database const& database) {
     auto routes = database.routes.as_given();
     if (auto const known = facts().databases.find(database.name); known != facts().databases.end())
-        for (auto const& doubted : known->second.doubted_routes)
-            if (doubted.second.statement == missing_default_route)
+        for (auto const& doubted : known->second.doubts.of(Object::route))
+            if (doubted.second.reason == DoubtReason::default_route_filtered)
                 leave_out(
                     fmt::format("database '{}' may have AutoCreatedLocal, which the export does not list",
                                 database.name));

@@ -35,7 +35,7 @@ Instance as_scripted(ImportedInstance const& one) {
     auto const& assumptions = one.background.assumptions;
     InstanceParts parts{instance.message_forwarding()};
     if (std::none_of(assumptions.begin(), assumptions.end(),
-                     [](Assumption const& assumption) { return assumption.unknown == Unknown::port; }))
+                     [](Doubt const& assumption) { return assumption.reason == DoubtReason::port_assumed; }))
         parts.addresses.assign(instance.addresses().begin(), instance.addresses().end());
     parts.databases.assign(instance.databases().begin(), instance.databases().end());
     for (auto& database : parts.databases) std::erase_if(database.services, is_built_in);

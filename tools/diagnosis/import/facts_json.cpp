@@ -1,5 +1,6 @@
 #include "diagnosis/import/facts_json.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <fmt/format.h>
@@ -11,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "diagnosis/import/migration.hpp"
 #include "formats/json/object_reader.hpp"
 
 namespace ssbroute::formats {
@@ -28,15 +30,36 @@ auto json_members(Place const&) {
                       json_member("column", &Place::column));
 }
 
-auto json_members(Doubt const&) {
-    return std::tuple(json_member("place", &Doubt::place), json_member("statement", &Doubt::statement));
+// The members that hold a database's ObjectDoubts. One whose reason is only listed has just the places.
+struct DoubtMember {
+    std::string_view name;
+    Object object;
+    DoubtReason reason = ObjectDoubts::affects_results;
+};
+
+constexpr std::array doubt_members = {
+    DoubtMember{"doubted_identifier", Object::identifier},
+    DoubtMember{"doubted_services", Object::service},
+    DoubtMember{"doubted_routes", Object::route},
+    DoubtMember{"doubted_routing", Object::routing},
+    DoubtMember{"dropped_services", Object::service, DoubtReason::service_dropped},
+    DoubtMember{"dropped_routing", Object::routing, DoubtReason::route_dropped},
+    DoubtMember{"torn_down_services", Object::service, DoubtReason::teardown_before_question},
+    DoubtMember{"torn_down_routing", Object::routing, DoubtReason::teardown_before_question},
+    DoubtMember{"procedure_services", Object::service, DoubtReason::procedure_not_called},
+};
+
+DoubtMember const& doubt_member(std::string_view name) {
+    return *std::find_if(doubt_members.begin(), doubt_members.end(),
+                         [&](DoubtMember const& one) { return one.name == name; });
 }
 
 auto json_members(EndpointFacts const&) {
     return std::tuple(json_member("exists", &EndpointFacts::exists),
                       json_member("name", &EndpointFacts::name), json_member("port", &EndpointFacts::port),
                       json_member("state", &EndpointFacts::state),
-                      json_member("forwarding", &EndpointFacts::forwarding));
+                      json_member("forwarding", &EndpointFacts::forwarding),
+                      json_member("is_dropped", &EndpointFacts::is_dropped));
 }
 
 auto json_members(ServiceFacts const&) {
@@ -47,13 +70,17 @@ auto json_members(ServiceFacts const&) {
 }
 
 auto json_members(DatabaseFacts const&) {
-    return std::tuple(
+    auto const doubts = std::apply(
+        [](auto... one) { return std::tuple(json_member(one.name.data(), &DatabaseFacts::doubts)...); },
+        doubt_members);
+    auto const facts = std::tuple(
         json_member("place", &DatabaseFacts::place),
         json_member("is_unreadable", &DatabaseFacts::is_unreadable),
         json_member("broker", &DatabaseFacts::broker), json_member("role", &DatabaseFacts::role),
         json_member("has_master_key", &DatabaseFacts::has_master_key),
         json_member("can_open_master_key", &DatabaseFacts::can_open_master_key),
         json_member("has_service_list", &DatabaseFacts::has_service_list),
+        json_member("has_literal_name", &DatabaseFacts::has_literal_name),
         json_member("group_id", &DatabaseFacts::group_id),
         json_member("is_offline", &DatabaseFacts::is_offline),
         json_member("is_restoring", &DatabaseFacts::is_restoring),
@@ -63,16 +90,8 @@ auto json_members(DatabaseFacts const&) {
         json_member("is_trustworthy", &DatabaseFacts::is_trustworthy),
         json_member("has_valid_owner", &DatabaseFacts::has_valid_owner),
         json_member("bound_services", &DatabaseFacts::bound_services),
-        json_member("routes", &DatabaseFacts::routes), json_member("services", &DatabaseFacts::services),
-        json_member("doubted_identifier", &DatabaseFacts::doubted_identifier),
-        json_member("doubted_services", &DatabaseFacts::doubted_services),
-        json_member("doubted_routes", &DatabaseFacts::doubted_routes),
-        json_member("doubted_routing", &DatabaseFacts::doubted_routing),
-        json_member("dropped_services", &DatabaseFacts::dropped_services),
-        json_member("dropped_routing", &DatabaseFacts::dropped_routing),
-        json_member("torn_down_services", &DatabaseFacts::torn_down_services),
-        json_member("torn_down_routing", &DatabaseFacts::torn_down_routing),
-        json_member("procedure_services", &DatabaseFacts::procedure_services));
+        json_member("routes", &DatabaseFacts::routes), json_member("services", &DatabaseFacts::services));
+    return std::tuple_cat(facts, doubts);
 }
 
 auto json_members(ServerFacts const&) {
@@ -90,6 +109,7 @@ auto json_members(ServerFacts const&) {
         json_member("exported_at", &ServerFacts::exported_at),
         json_member("has_older_parts", &ServerFacts::has_older_parts),
         json_member("are_queues_empty", &ServerFacts::are_queues_empty),
+        json_member("describes_services", &ServerFacts::describes_services),
         json_member("endpoint", &ServerFacts::endpoint), json_member("databases", &ServerFacts::databases));
 }
 
@@ -138,6 +158,20 @@ struct FactWriter {
     }
 
     static OrderedJson write(UtcTime const& time) { return time.text(); }
+
+    static OrderedJson write(Doubt const& doubt) {
+        if (doubt.effect() == Effect::listed) return write(doubt.place);
+        OrderedJson result = {{"reason", reason_entry(doubt.reason).id}};
+        if (doubt.place != Place{}) result["place"] = write(doubt.place);
+        result["statement"] = summary(doubt);
+        return result;
+    }
+
+    static void write_member(OrderedJson& object, char const* name, ObjectDoubts const& doubts) {
+        auto const& member = doubt_member(name);
+        if (auto const& named = doubts.of(member.object, member.reason); !named.empty())
+            object[name] = member.object == Object::identifier ? write(named.begin()->second) : write(named);
+    }
 
     template <typename T>
     static OrderedJson write(std::optional<T> const& value) {
@@ -231,6 +265,39 @@ struct FactReader {
             result.push_back(std::move(*text));
         }
         return result;
+    }
+
+    static Expected<DoubtReason> read_as(As<DoubtReason>, Json const& json) {
+        auto const reason = json.is_string() ? reason_with_id(json.get<std::string>()) : std::nullopt;
+        if (!reason || !Doubt{.reason = *reason}.is_about_statement())
+            return mismatch("the id of a reason", json);
+        return *reason;
+    }
+
+    static Expected<Doubt> read_as(As<Doubt>, Json const& json) {
+        ObjectReader reader(json, {"reason", "place", "statement"});
+        Doubt result;
+        read_member(reader, "reason", result.reason);
+        read_member(reader, "place", result.place);
+        read_member(reader, "statement", result.subject);
+        if (reader.fault()) return tl::unexpected(*reader.fault());
+        if (result.reason != DoubtReason::statement_not_evaluated) result.subject.clear();
+        if (reader.find("reason") == nullptr) restore_reason(result);
+        return result;
+    }
+
+    static void read_member(ObjectReader& reader, std::string_view name, ObjectDoubts& target) {
+        auto const& member = doubt_member(name);
+        ByName<Place> places;
+        ByName<Doubt> doubts;
+        if (member.reason != ObjectDoubts::affects_results)
+            read_member(reader, name, places);
+        else if (member.object != Object::identifier)
+            read_member(reader, name, doubts);
+        else if (auto const doubt = reader.made(name, reader.find(name), read<Doubt>))
+            doubts.emplace(any_name, *doubt);
+        for (auto const& [key, place] : places) target.add(member.object, key, {place, key, member.reason});
+        for (auto const& [key, doubt] : doubts) target.add(member.object, key, doubt);
     }
 
     template <typename T>

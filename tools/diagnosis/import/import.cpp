@@ -491,9 +491,12 @@ void Importer::confirm_dropped_default_routes(ServerRows const& rows, Server& se
             changed.insert(*databases.insert(ascii::lower(*one.message.origin_database)).first);
     rows.routes.for_each([&](auto const& table) { changed.insert(ascii::lower(table.database)); });
     for (auto const& database : changed)
-        if (databases.contains(database) && server.has_database(database))
-            std::erase_if(server.facts(database).doubted_routes,
-                          [](auto const& one) { return one.second.statement == missing_default_route; });
+        if (databases.contains(database) && server.has_database(database)) {
+            auto& doubts = server.facts(database).doubts;
+            if (auto const* doubt = doubts.find(Object::route, default_route_key);
+                doubt != nullptr && doubt->reason == DoubtReason::default_route_filtered)
+                doubts.erase(Object::route, default_route_key);
+        }
 }
 
 // The remarks stay with the export until its file has its turn.
@@ -673,10 +676,10 @@ std::optional<Reported> Importer::apply_removals(ImportedMessage& message, std::
             auto& server = servers_.named(message.instance);
             Change const removal{Aspect::service, Action::removes, *message.message.origin_database,
                                  message.from_service_name->text()};
-            auto const& dropped = server.facts(removal.database).dropped_services;
-            if (auto const drop = dropped.find(removal.object);
-                drop != dropped.end() && !server.is_object_in_doubt(removal))
-                last.removed_at = drop->second;
+            auto const* drop =
+                server.facts(removal.database)
+                    .doubts.find(Object::service, removal.object, DoubtReason::service_dropped);
+            if (drop != nullptr && !server.is_object_in_doubt(removal)) last.removed_at = drop->place;
         }
         auto const& doubt = sender.doubt ? sender.doubt : last.doubt;
         if (last.removed_at || (has_sender && (doubt || !message.dialog.doubt))) continue;

@@ -156,6 +156,6 @@ OrderedJson write_import(Import const& import);
 /// `file`, `line`, `column`, `severity`, `message`.
 OrderedJson write_reported(Reported const& reported);
 /// `id`, `database` and `message`.
-OrderedJson write_assumption(Assumption const& assumption);
+OrderedJson write_assumption(Doubt const& assumption);
 
 }  // namespace ssbroute::formats

@@ -1,32 +1,39 @@
 #include <algorithm>
 #include <cstdint>
 #include <fmt/format.h>
+#include <set>
 #include <unordered_map>
 #include <utility>
 
 #include "diagnosis/import/facts_json.hpp"
 #include "diagnosis/import/import.hpp"
 #include "diagnosis/import/migration.hpp"
+#include "diagnosis/model/instance_parts.hpp"
 #include "formats/json/object_reader.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/ascii.hpp"
+#include "model/stand_in.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
-Expected<Unknown> read_unknown(Json const& value) {
+Expected<DoubtReason> read_assumption_id(Json const& value) {
     if (value.is_string())
-        if (auto const unknown = unknown_with_id(value.get_ref<std::string const&>())) return *unknown;
+        for (auto const reason : {DoubtReason::routes_assumed, DoubtReason::services_assumed,
+                                  DoubtReason::port_assumed, DoubtReason::statement_not_evaluated,
+                                  DoubtReason::names_merged, DoubtReason::lifetimes_assumed})
+            if (value.get_ref<std::string const&>() == reason_entry(reason).id) return reason;
     return tl::unexpected(Error{"", expected_but_found("the id of an assumption", value)});
 }
 
-Expected<Assumption> read_assumption(Json const& value) {
+Expected<Doubt> read_assumption(Json const& value) {
     ObjectReader reader(value, {"id", "database", "message"});
-    auto const unknown = reader.made("id", reader.require("id"), read_unknown);
+    auto const reason = reader.made("id", reader.require("id"), read_assumption_id);
     auto database = reader.text("database").value_or("");
-    auto sentence = reader.required_text("message");
+    auto text = reader.required_text("message");
     if (reader.fault()) return tl::unexpected(*reader.fault());
-    return Assumption{*unknown, std::move(database), std::move(sentence)};
+    return Doubt{
+        .subject = std::move(text), .reason = *reason, .database = std::move(database), .is_verbatim = true};
 }
 
 Expected<ServiceOfDatabase> read_service_of_database(Json const& value) {
@@ -96,8 +103,8 @@ Expected<Severity> read_severity(Json const& value) {
 }
 
 Expected<Reported> read_reported(Json const& value) {
-    ObjectReader reader(
-        value, {"file", "line", "column", "severity", "message", "is_certain", "is_omission", "is_advisory"});
+    ObjectReader reader(value, {"file", "line", "column", "severity", "message", "is_certain", "is_omission",
+                                "is_advisory", "is_dialog"});
     Reported reported;
     reported.place.file = reader.required_text("file");
     reported.place.line = reader.made("line", reader.require("line"), read_count_from_one).value_or(1);
@@ -108,6 +115,7 @@ Expected<Reported> read_reported(Json const& value) {
     if (!reader.flag("is_certain", true)) reported.certainty = Certainty::assumed;
     reported.is_advisory = reader.flag("is_advisory", false);
     reported.is_omission = reader.flag("is_omission", false);
+    if (reader.flag("is_dialog", false)) reported.kind = RemarkKind::dialog_not_evaluated;
     if (reader.fault()) return tl::unexpected(*reader.fault());
     return reported;
 }
@@ -148,6 +156,33 @@ OrderedJson write_imported_message(ImportedMessage const& message) {
     return value;
 }
 
+void mark_placeholders(std::set<std::string> const& placeholders, Import& import) {
+    if (placeholders.empty()) return;
+    auto const mark = [&](std::optional<BrokerIdentifier>& one) {
+        if (one && one->is_guid() && placeholders.contains(one->text()))
+            one = BrokerIdentifier::placeholder(one->text());
+    };
+    for (auto& one : import.instances) one.instance = *Instance::create(with_identifiers(one.instance, mark));
+    for (auto& one : import.messages) mark(one.message.to_broker_instance);
+}
+
+// Set if any identifier is spelled like a placeholder. An empty list tells a reader that none of them is one.
+std::optional<std::set<std::string>> placeholders_in(Import const& import) {
+    std::optional<std::set<std::string>> found;
+    auto const add = [&](std::optional<BrokerIdentifier> const& one) {
+        if (!one || !has_stand_in_identifier(one->text())) return;
+        if (!found) found.emplace();
+        if (one->is_placeholder()) found->insert(one->text());
+    };
+    for (auto const& one : import.instances)
+        for (auto const& database : one.instance.databases()) {
+            add(database.service_broker_guid);
+            for (auto const* route : database.routes.as_given()) add(route->broker_instance);
+        }
+    for (auto const& one : import.messages) add(one.message.to_broker_instance);
+    return found;
+}
+
 }  // namespace
 
 OrderedJson write_reported(Reported const& reported) {
@@ -162,21 +197,23 @@ OrderedJson write_reported(Reported const& reported) {
     return value;
 }
 
-OrderedJson write_assumption(Assumption const& assumption) {
-    OrderedJson value = {{"id", id(assumption.unknown)}};
+OrderedJson write_assumption(Doubt const& assumption) {
+    OrderedJson value = {{"id", assumption_id(assumption)}};
     if (!assumption.database.empty()) value["database"] = assumption.database;
-    value["message"] = assumption.sentence;
+    value["message"] = assumption_text(assumption);
     return value;
 }
 
 Expected<Import> read_import(Json const& value) {
-    ObjectReader reader(value, {"instances", "messages", "reported"});
+    ObjectReader reader(value, {"instances", "messages", "reported", "placeholders"});
     Import import;
     import.instances = reader.list("instances", reader.require("instances"), read_imported_instance);
     auto messages = reader.list("messages", reader.find("messages"), read_imported_message);
     import.reported = reader.list("reported", reader.find("reported"), read_reported);
+    reader.list("placeholders", reader.find("placeholders"), read_string);
     if (reader.fault()) return tl::unexpected(*reader.fault());
     if (auto fault = put_together(import, std::move(messages))) return tl::unexpected(std::move(*fault));
+    mark_placeholders(saved_placeholders(value), import);
     migrate(import);
     return import;
 }
@@ -187,7 +224,11 @@ OrderedJson write_import(Import const& import) {
                          {"reported", OrderedJson::array()}};
     for (auto const& one : import.instances) value["instances"].push_back(write_imported_instance(one));
     for (auto const& message : import.messages) value["messages"].push_back(write_imported_message(message));
-    for (auto const& reported : import.reported) value["reported"].push_back(write_reported(reported));
+    for (auto const& reported : import.reported) {
+        auto& written = value["reported"].emplace_back(write_reported(reported));
+        if (reported.kind == RemarkKind::dialog_not_evaluated) written["is_dialog"] = true;
+    }
+    if (auto const placeholders = placeholders_in(import)) value["placeholders"] = *placeholders;
     return value;
 }
 

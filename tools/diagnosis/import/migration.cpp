@@ -1,7 +1,12 @@
 #include "diagnosis/import/migration.hpp"
 
+#include <map>
+#include <string_view>
+
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
+#include "model/stand_in.hpp"
+#include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -11,14 +16,14 @@ void restore_doubts(ImportedInstance& saved) {
     auto& background = saved.background;
     if (!doubts_in(background.facts).empty()) return;
     for (auto const& assumption : background.assumptions) {
-        if (assumption.unknown != Unknown::statement) continue;
+        if (!assumption.is_about_statement()) continue;
         for (auto const& database : saved.instance.databases()) {
             if (!assumption.database.empty() &&
                 !ascii::equal_without_case(assumption.database, database.name))
                 continue;
             auto& facts = background.facts.databases[database.name];
-            facts.doubted_routes.emplace(any_name, Doubt{{}, assumption.sentence});
-            facts.doubted_services.emplace(any_name, Doubt{{}, assumption.sentence});
+            facts.doubts.add(Object::route, any_name, Doubt{{}, assumption.subject});
+            facts.doubts.add(Object::service, any_name, Doubt{{}, assumption.subject});
         }
     }
 }
@@ -36,10 +41,83 @@ void restore_merged_names(ImportedInstance& saved) {
 
 // Only its wording showed that a remark was about omitted input.
 void restore_omission(Reported& saved) {
-    if (saved.message.starts_with(dialog_not_evaluated)) saved.is_omission = true;
+    if (!saved.message.starts_with("dialog not evaluated: ")) return;
+    saved.is_omission = true;
+    saved.kind = RemarkKind::dialog_not_evaluated;
+}
+
+// The JSON has not been validated yet.
+Json const& array_in(Json const& object, char const* name) {
+    static Json const none = Json::array();
+    return object.contains(name) && object[name].is_array() ? object[name] : none;
+}
+
+std::string string_in(Json const& object, char const* name) {
+    return object.contains(name) && object[name].is_string() ? object[name].get<std::string>() : "";
+}
+
+// The databases for which a note announced a placeholder, once for each placeholder.
+std::multiset<std::string> databases_with_placeholder(Json const& import) {
+    std::multiset<std::string> names;
+    for (auto const& remark : array_in(import, "reported")) {
+        auto const text = string_in(remark, "message");
+        if ((text.starts_with("the broker GUID of database '") && text.ends_with("; using a placeholder")) ||
+            (text.starts_with("the identifier of database '") && text.ends_with(" stands for it")))
+            names.insert(text.substr(text.find('\'') + 1, text.rfind('\'') - text.find('\'') - 1));
+    }
+    return names;
+}
+
+// Only a note showed that a database's GUID was a placeholder. If the database has lost that GUID since, it
+// remains in a route or message. Placeholders took the lowest free numbers.
+std::set<std::string> restore_placeholders(Json const& import) {
+    auto announced = databases_with_placeholder(import);
+    std::set<std::string> placeholders;
+    std::set<std::string> owned;
+    std::set<std::string> used;
+    for (auto const& server : array_in(import, "instances")) {
+        if (!server.contains("instance")) continue;
+        for (auto const& database : array_in(server["instance"], "databases")) {
+            for (auto const& route : array_in(database, "routes"))
+                used.insert(string_in(route, "broker_instance"));
+            auto const guid = string_in(database, "service_broker_guid");
+            owned.insert(guid);
+            if (has_stand_in_identifier(guid) && announced.extract(shortened(string_in(database, "name"))))
+                placeholders.insert(guid);
+        }
+    }
+    for (auto const& message : array_in(import, "messages"))
+        used.insert(string_in(message, "to_broker_instance"));
+    auto const most = placeholders.size() + announced.size();
+    for (auto const& guid : used)
+        if (placeholders.size() < most && has_stand_in_identifier(guid) && !owned.contains(guid))
+            placeholders.insert(guid);
+    return placeholders;
 }
 
 }  // namespace
+
+// Only its wording showed the reason. These sentences are frozen, unlike those in the table of reasons.
+void restore_reason(Doubt& saved) {
+    static std::map<std::string_view, DoubtReason> const reasons = {
+        {"no USE names its database", DoubtReason::missing_use},
+        {"the project does not set ServiceBrokerOption", DoubtReason::missing_broker_option},
+        {"the dialog gets a timer, but no SEND in its batch", DoubtReason::timer_without_send},
+        {"the event notification is created again without a DROP", DoubtReason::notification_repeated},
+        {"a teardown that removes what the message may need", DoubtReason::skipped_teardown},
+        {"the query may have filtered out AutoCreatedLocal", DoubtReason::default_route_filtered}};
+    if (auto const found = reasons.find(saved.subject); found != reasons.end())
+        saved = {saved.place, "", found->second};
+}
+
+std::set<std::string> saved_placeholders(Json const& import) {
+    if (!import.contains("placeholders") || import["placeholders"].is_null())
+        return restore_placeholders(import);
+    std::set<std::string> placeholders;
+    for (auto const& one : array_in(import, "placeholders"))
+        if (one.is_string()) placeholders.insert(one.get<std::string>());
+    return placeholders;
+}
 
 void migrate(Import& import) {
     for (auto& one : import.instances) {

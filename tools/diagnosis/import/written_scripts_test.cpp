@@ -41,7 +41,7 @@ std::vector<std::string> problems(formats::Import const& result) {
     for (auto const& one : result.reported)
         if (one.severity != Severity::note) messages.push_back(one.message);
     for (auto const& one : result.instances.front().background.assumptions)
-        if (one.unknown == Unknown::statement) messages.push_back(one.sentence);
+        if (one.is_about_statement()) messages.push_back(assumption_text(one));
     return messages;
 }
 

@@ -1,11 +1,12 @@
 // A fact is known, not given, or in doubt.
 #pragma once
 
+#include <memory>
 #include <optional>
-#include <string>
 #include <utility>
 #include <variant>
 
+#include "diagnosis/model/doubt.hpp"
 #include "diagnosis/model/place.hpp"
 
 namespace ssbroute {
@@ -17,15 +18,6 @@ struct Known {
     Place place = {};
 
     friend bool operator==(Known const&, Known const&) = default;
-};
-
-/// A statement that may have changed a fact: it may not have run, or its effect could not be evaluated.
-struct Doubt {
-    Place place = {};
-    /// An excerpt, such as `IF EXISTS (SELECT * FROM dbo.Flags)`.
-    std::string statement = {};
-
-    friend bool operator==(Doubt const&, Doubt const&) = default;
 };
 
 /// Behaves like `std::optional<Known<T>>`. A fact that is not given and a fact in doubt both lack a value.
@@ -48,10 +40,13 @@ public:
     Known<T>* operator->() { return &std::get<Known<T>>(state_); }
 
     /// Null unless the fact is in doubt.
-    [[nodiscard]] Doubt const* doubt() const { return std::get_if<Doubt>(&state_); }
+    [[nodiscard]] Doubt const* doubt() const {
+        auto const* doubted = std::get_if<Doubted>(&state_);
+        return doubted != nullptr ? doubted->cause.get() : nullptr;
+    }
     /// A fact that is already in doubt keeps its first statement.
     void put_in_doubt(Doubt const& cause) {
-        if (doubt() == nullptr) state_ = cause;
+        if (doubt() == nullptr) state_ = Doubted{std::make_shared<Doubt const>(cause)};
     }
     /// Makes the fact not given.
     void reset() { state_ = std::monostate(); }
@@ -59,24 +54,20 @@ public:
     friend bool operator==(Fact const&, Fact const&) = default;
 
 private:
-    std::variant<std::monostate, Known<T>, Doubt> state_;
+    // A doubt is rare, and larger than a value.
+    struct Doubted {
+        std::shared_ptr<Doubt const> cause;
+
+        friend bool operator==(Doubted const& a, Doubted const& b) { return *a.cause == *b.cause; }
+    };
+
+    std::variant<std::monostate, Known<T>, Doubted> state_;
 };
 
 /// Whether the input gives the fact, with this value.
 template <typename T>
 bool is_known_to_be(Fact<T> const& fact, T const& value) {
     return fact && fact->value == value;
-}
-
-/// `setup.sql:12`
-inline std::string file_and_line(Place const& place) {
-    return (place.file.empty() ? "line " : place.file + ":") + std::to_string(place.line);
-}
-
-/// Describes the doubt as an assumption. Imports from earlier releases store it without a place.
-inline std::string assumption_about(Doubt const& doubt) {
-    if (doubt.place == Place()) return doubt.statement;
-    return "the effect of " + file_and_line(doubt.place) + " is not known (" + doubt.statement + ")";
 }
 
 }  // namespace ssbroute

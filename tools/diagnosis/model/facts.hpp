@@ -5,14 +5,13 @@
 #pragma once
 
 #include <cstdint>
-#include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "diagnosis/model/fact.hpp"
+#include "diagnosis/model/object_doubts.hpp"
 #include "diagnosis/model/place.hpp"
 #include "model/ascii.hpp"
 #include "model/endpoint_state.hpp"
@@ -21,24 +20,8 @@
 
 namespace ssbroute {
 
-/// Keyed by names as the Instance spells them.
-template <typename T>
-using ByName = std::map<std::string, T, std::less<>>;
-
 /// The user database in which a script runs until its first USE, unless the caller names one.
 inline constexpr std::string_view unnamed_database = "(unnamed)";
-/// The reason given when the database that a statement runs in is unknown.
-inline constexpr std::string_view missing_use = "no USE names its database";
-/// The reason why a project's broker may be disabled. It withholds "arrives", but makes no fault uncertain.
-inline constexpr std::string_view missing_broker_option = "the project does not set ServiceBrokerOption";
-/// The reasons why a message may never be sent.
-inline constexpr std::string_view timer_without_send = "the dialog gets a timer, but no SEND in its batch";
-inline constexpr std::string_view notification_created_again =
-    "the event notification is created again without a DROP";
-/// The reason given when a message may be sent after a teardown that was skipped.
-inline constexpr std::string_view skipped_teardown = "a teardown that removes what the message may need";
-/// The reason given when a query may have filtered the default route out of an export.
-inline constexpr std::string_view missing_default_route = "the query may have filtered out AutoCreatedLocal";
 
 /// Microsoft documents the broker of master as disabled and unchangeable.
 inline bool is_master(std::string_view database) { return ascii::equal_without_case(database, "master"); }
@@ -48,11 +31,6 @@ inline bool is_system_database(std::string_view database) {
            ascii::equal_without_case(database, "model") || ascii::equal_without_case(database, "tempdb");
 }
 
-/// A wildcard key. No object has an empty name.
-inline constexpr std::string_view any_name;
-/// In a map keyed by service, the key of the routes that have no service name.
-inline constexpr std::string_view catch_all;
-
 /// The Service Broker endpoint. A server has at most one.
 struct EndpointFacts {
     Fact<bool> exists = {};
@@ -60,6 +38,8 @@ struct EndpointFacts {
     Fact<int> port = {};
     Fact<EndpointState> state = {};
     Fact<MessageForwarding> forwarding = {};
+    /// A script dropped it, at the place of `exists`.
+    bool is_dropped = false;
 
     friend bool operator==(EndpointFacts const&, EndpointFacts const&) = default;
 };
@@ -106,26 +86,9 @@ struct DatabaseFacts {
     bool is_restoring = false;
     /// Its routes were exported without their lifetimes.
     bool lacks_lifetimes = false;
-
-    // The Instance holds routes, services and identifiers. These members say which of them are in doubt.
-
-    std::optional<Doubt> doubted_identifier = {};
-    /// Services that may or may not exist. `any_name` means that the database may have unlisted services.
-    ByName<Doubt> doubted_services = {};
-    /// Routes by lowercase name. With `any_name`, a route for any service may have changed.
-    ByName<Doubt> doubted_routes = {};
-    /// The same routes, keyed by each service name that they may have, or by `catch_all`.
-    ByName<Doubt> doubted_routing = {};
-
-    /// The locations of DROP SERVICE and DROP ROUTE statements. Both are keyed by service name.
-    ByName<Place> dropped_services = {};
-    ByName<Place> dropped_routing = {};
-    /// The same for a teardown that was skipped. `catch_all` also stands for any other change to the
-    /// database.
-    ByName<Place> torn_down_services = {};
-    ByName<Place> torn_down_routing = {};
-    /// For each service that a procedure would create, the location of that procedure.
-    ByName<Place> procedure_services = {};
+    /// A script creates, or an export lists, a database that is spelled like `unnamed_database`.
+    bool has_literal_name = false;
+    ObjectDoubts doubts = {};
 
     friend bool operator==(DatabaseFacts const&, DatabaseFacts const&) = default;
 };
@@ -152,6 +115,8 @@ struct ServerFacts {
     std::optional<UtcTime> exported_at = {};
     /// Some facts come from an export before that time.
     bool has_older_parts = false;
+    /// The input creates or lists services of it, even if none of them remains.
+    bool describes_services = false;
     /// Unset if sys.transmission_queue was not exported. False if it had rows, or if rows may be missing.
     std::optional<bool> are_queues_empty = {};
     /// The short or qualified names that are assumed to mean this server, and the files that use each.
@@ -187,9 +152,8 @@ inline std::vector<DoubtAbout> doubts_in(ServerFacts const& server) {
             one.can_open_master_key, one.is_trustworthy, one.has_valid_owner, one.bound_services);
         for (auto const& service : one.services)
             add(name, service.second.contracts, service.second.queue, service.second.is_queue_enabled);
-        if (one.doubted_identifier) found.push_back({name, &*one.doubted_identifier});
-        for (auto const* doubts : {&one.doubted_services, &one.doubted_routes})
-            for (auto const& named : *doubts) found.push_back({name, &named.second});
+        for (auto const object : {Object::identifier, Object::service, Object::route})
+            for (auto const& named : one.doubts.of(object)) found.push_back({name, &named.second});
     }
     return found;
 }

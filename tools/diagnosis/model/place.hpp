@@ -15,4 +15,9 @@ struct Place {
     friend bool operator==(Place const&, Place const&) = default;
 };
 
+/// `setup.sql:12`
+inline std::string file_and_line(Place const& place) {
+    return (place.file.empty() ? "line " : place.file + ":") + std::to_string(place.line);
+}
+
 }  // namespace ssbroute

@@ -65,7 +65,8 @@ std::vector<Diagnostic> final_causes(Estate const& given, Plan const& plan,
             grade(*cause.fix, std::nullopt);
         } else {
             cause.fix.reset();
-            cause.advice = solved_by_another_fix;
+            cause.advice = "The verified fix for another problem solves this one too.";
+            cause.is_solved_by_another_fix = true;
         }
     }
     return causes;

@@ -9,9 +9,6 @@
 
 namespace ssbroute::diagnosis {
 
-/// The advice of a cause whose own fix is no longer needed.
-inline constexpr auto solved_by_another_fix = "The verified fix for another problem solves this one too.";
-
 /// The task's causes with graded fixes. `accepted` has the effect_key of each verified fix of the plan.
 std::vector<Diagnostic> final_causes(Estate const& given, Plan const& plan,
                                      std::set<std::string> const& accepted, Task task, Limits const& limits);

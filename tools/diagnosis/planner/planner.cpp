@@ -11,10 +11,10 @@
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
-#include "diagnosis/fixes/unblocked_conversations.hpp"
 #include "diagnosis/planner/final_causes.hpp"
 #include "diagnosis/planner/trial.hpp"
 #include "diagnosis/planner/trip_check.hpp"
+#include "diagnosis/planner/unblocked_conversations.hpp"
 #include "diagnosis/status/waiting.hpp"
 
 namespace ssbroute::diagnosis {

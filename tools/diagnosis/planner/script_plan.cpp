@@ -6,7 +6,6 @@
 
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/planner/change_keys.hpp"
-#include "diagnosis/planner/final_causes.hpp"
 #include "diagnosis/planner/planner.hpp"
 
 namespace ssbroute::diagnosis {
@@ -21,8 +20,7 @@ sql::FixPlan script_plan(Plan const& plan, std::vector<Diagnostic const*> const&
         listed_already.insert(effect_key(server.name, one.fix.change, estate.now()));
     }
     for (auto const* one : reported) {
-        if (one->fix ? one->fix->grade == sql::Grade::verified : one->advice == solved_by_another_fix)
-            continue;
+        if (one->fix ? one->fix->grade == sql::Grade::verified : one->is_solved_by_another_fix) continue;
         // The script may start a replica's endpoint for another conversation.
         if (one->kind == Kind::replica_endpoint_down &&
             !estate.server(estate.index().servers.at(one->server)).is_endpoint_down())

@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "diagnosis/assessment/assessment.hpp"
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/dba_decisions.hpp"
@@ -120,7 +121,7 @@ bool TrialRunner::examine(std::size_t index, RelatedConversation* related, Trial
     auto const& conversation = related != nullptr ? related->conversation : tasks_[index].conversation;
     if (is_obsolete_probe(given_, trial.estate, conversation)) return false;
     auto const trip = related != nullptr ? related->trip(trial.estate, options_.limits)
-                                         : round_trip(trial.estate, conversation, options_.limits);
+                                         : follow(trial.estate, conversation, options_.limits);
     bool has_candidate = false;
     for (auto const& walk : trip.walks)
         for (auto const& hop : walk.hops) {

@@ -5,7 +5,7 @@
 #include "diagnosis/fixes/dba_decisions.hpp"
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
-#include "diagnosis/fixes/unblocked_conversations.hpp"
+#include "diagnosis/planner/unblocked_conversations.hpp"
 
 namespace ssbroute::diagnosis {
 

@@ -5,7 +5,6 @@
 
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/status/waiting.hpp"
-#include "diagnosis/walk/cannot_tell.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/first_outcomes.hpp"
 #include "diagnosis/walk/round_trip.hpp"
@@ -33,8 +32,7 @@ std::string status_advice(WaitingMessage const& waiting, Symptom symptom, std::s
     auto const& trip = waiting.trip;
     if (!is_blank_status(waiting.status()))
         return can_be_released(symptom) && trip.is_blocked_at_sender() ? std::string() : std::move(usual);
-    if (trip.walks.size() == 1 || !cannot_tell_reasons(waiting.estate, waiting.conversation, trip).empty())
-        return usual;
+    if (trip.walks.size() == 1 || waiting.has_doubts) return usual;
     if (!waiting.problems.empty()) return "";
     return "The routes work in both directions. If it keeps waiting, check the SEND permission on "
            "the target service, the certificates and the firewalls.";
@@ -119,7 +117,7 @@ StatusCheck check_status(WaitingMessage const& waiting) {
         earlier->profile());
     if (!outcomes) return check_against_routes(waiting, row);
     return check_against_routes({*earlier, conversation, round_trip(*earlier, conversation), *outcomes,
-                                 waiting.problems, waiting.predates_fix},
+                                 waiting.problems, waiting.predates_fix, waiting.has_doubts},
                                 row);
 }
 

@@ -20,6 +20,8 @@ struct WaitingMessage {
     std::span<Diagnostic const> problems;
     /// A previewed script has removed the reason for the status (preview.hpp).
     bool predates_fix = false;
+    /// The input leaves part of its round trip unknown.
+    bool has_doubts = false;
 
     [[nodiscard]] std::string status() const { return conversation.transmission_status.value_or(""); }
 };

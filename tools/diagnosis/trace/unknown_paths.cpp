@@ -1,68 +1,65 @@
 #include "diagnosis/trace/unknown_paths.hpp"
 
 #include <fmt/format.h>
+#include <string_view>
 
-#include "diagnosis/checks/dialog_checks.hpp"
+#include "diagnosis/estate/doubt_advice.hpp"
 #include "diagnosis/lookup.hpp"
-#include "diagnosis/walk/cannot_tell.hpp"
-#include "diagnosis/walk/doubts.hpp"
-#include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::diagnosis {
+namespace {
 
-UnknownPaths::UnknownPaths(Estate const& estate, Conversation const& conversation) {
-    auto const trip = round_trip(estate, conversation);
-    is_blocked_ = trip.is_blocked();
-    for (auto const& walk : trip.walks)
-        for (auto const& hop : walk.hops)
-            if (hop.doubt || cannot_tell_reason({estate, conversation, trip, walk, hop}))
-                hops_.push_back({walk.is_return(), estate.server(hop.server).name,
-                                 hop.link ? std::optional(hop.link->address) : std::nullopt});
-
-    auto reasons = cannot_tell_reasons(estate, conversation, trip);
-    for (auto const& walk : trip.walks)
-        for (auto const& hop : walk.hops)
-            if (!is_blocked_ && hop.ending == Ending::delivered)
-                if (auto found =
-                        use_of_master(estate.server(hop.server), estate.database({hop.server, hop.database})))
-                    reasons.push_back(std::move(*found));
-    Gap gap;
-    if (!reasons.empty())
-        gap = {reasons.front().message, reasons.front().advice};
-    else if (auto const doubt = doubt_on_path(trip))
-        gap = gap_of(estate, *doubt);
-    else if (!is_blocked_ && !conversation.from_service &&
-             user_services(estate.database({conversation.server, *conversation.message.origin_database}))
-                     .size() != 1)
-        gap = {"The sending service was not given.", "Export the queue with from_service_name."};
-    else
-        return;
-    bool const is_elsewhere =
-        !reasons.empty() && reasons.front().server != estate.server(conversation.server).name;
-    reason_ = fmt::format("{}{}: {}{}{}",
-                          is_blocked_ ? "one path is blocked, but cannot tell about another" : "cannot tell",
-                          is_elsewhere ? " on " + reasons.front().server : "", gap.sentence,
-                          gap.advice.empty() ? "" : " ", gap.advice);
-}
-
-bool UnknownPaths::UnknownHop::is_on(delivery::Leg const& leg) const {
-    if (address)
+bool takes_hop(delivery::Leg const& leg, std::string const& server, Hop const& hop) {
+    if (hop.link)
         return any_of(leg.hops, [&](delivery::Observation const& one) {
-            return one.instance == server && Address(one.object) == *address;
+            return one.instance == server && Address(one.object) == hop.link->address;
         });
     return !leg.hops.empty() && leg.hops.back().instance == server &&
            leg.hops.back().kind != delivery::ObservationKind::unreachable;
 }
 
-bool UnknownPaths::remove_from(std::vector<delivery::RouteTrace>& traces) const {
-    if (reason_.empty()) return true;
-    std::erase_if(traces, [&](delivery::RouteTrace const& trace) {
-        return any_of(hops_, [&](UnknownHop const& hop) {
-            return hop.is_return ? hop.is_on(trace.acknowledgement) || hop.is_on(trace.reply)
-                                 : hop.is_on(trace.message);
-        });
-    });
-    return is_blocked_ && any_of(traces, [](delivery::RouteTrace const& trace) { return !trace.arrives(); });
+}  // namespace
+
+std::string why_untraceable(Estate const& estate, Conversation const& conversation,
+                            Assessment const& assessment) {
+    auto const text = [&](std::string_view verdict, Diagnostic const& reason) {
+        bool const is_elsewhere = reason.server != estate.server(conversation.server).name;
+        return fmt::format("{}{}: {}{}{}", verdict, is_elsewhere ? " on " + reason.server : "",
+                           reason.message, reason.advice.empty() ? "" : " ", reason.advice);
+    };
+    for (auto const& one : assessment.problems)
+        if (one.severity == Severity::error) return text("blocked", one);
+    auto const reasons = cannot_tell_reasons(estate, assessment);
+    if (assessment.trip.is_blocked()) {
+        constexpr auto verdict = "one path is blocked, but cannot tell about another";
+        if (!reasons.empty()) return text(verdict, reasons.front());
+        auto const* doubt = assessment.trip.doubt_on_path();
+        return doubt != nullptr ? text(verdict, note_about(estate, *doubt)) : "";
+    }
+    if (!reasons.empty()) return text("cannot tell", reasons.front());
+    if (!assessment.problems.empty()) return text("cannot tell", assessment.problems.front());
+    // The simulator always sends a reply.
+    if (!conversation.from_service &&
+        user_services(estate.database({conversation.server, *conversation.message.origin_database})).size() !=
+            1)
+        return "cannot tell: The sending service was not given. Export the queue with from_service_name.";
+    return "";
+}
+
+bool remove_unknown_paths(Estate const& estate, RoundTrip const& trip,
+                          std::vector<delivery::RouteTrace>& traces) {
+    for (auto const& walk : trip.walks)
+        for (auto const& hop : walk.hops) {
+            auto const& server = estate.server(hop.server).name;
+            if (!hop.doubts.empty())
+                std::erase_if(traces, [&](delivery::RouteTrace const& trace) {
+                    return walk.is_return() ? takes_hop(trace.acknowledgement, server, hop) ||
+                                                  takes_hop(trace.reply, server, hop)
+                                            : takes_hop(trace.message, server, hop);
+                });
+        }
+    return trip.is_blocked() &&
+           any_of(traces, [](delivery::RouteTrace const& trace) { return !trace.arrives(); });
 }
 
 }  // namespace ssbroute::diagnosis

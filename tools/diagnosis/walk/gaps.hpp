@@ -3,8 +3,6 @@
 
 #include <optional>
 #include <string>
-#include <string_view>
-#include <vector>
 
 #include "diagnosis/walk/path.hpp"
 
@@ -12,26 +10,22 @@ namespace ssbroute::diagnosis {
 
 /// The database that presumably has the identifier that a hop could not locate; nullptr if there is none.
 Database const* presumed_database(Estate const& estate, Walk const& walk, Hop const& hop);
-Gap routes_gap(std::string const& database);
 /// Set if files that were kept apart from the server may be meant for it. No path through it is then certain.
-std::optional<Gap> namesake_gap(Server const& server);
-Gap identifier_gap(Server const& server, std::string const& database, BrokerIdentifier const& identifier);
+std::optional<Doubt> namesake_gap(Server const& server);
+/// Set if the export could not see all of the database.
+std::optional<Doubt> export_gap(Server const& server, std::string const& database);
+/// The doubt about a service that the input does not show. It names a procedure that would create it, if any.
+Doubt service_gap_or(Server const& server, ServiceName const& service, Doubt otherwise);
 
 /// Why a delay or drop may be an artifact of incomplete input. Empty if the input supports it.
-std::optional<Gap> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop);
+std::optional<Doubt> gap_behind(Estate const& estate, Walk const& walk, Hop const& hop);
 
-/// Names the statement that dropped the service or route that a blocked hop lacks, or the procedure that
+/// The statement that dropped the service, route or endpoint that a blocked hop lacks, or the procedure that
 /// would create the service.
-std::optional<std::string> removal_note(Estate const& estate, Walk const& walk, Hop const& hop);
+std::optional<Doubt> removal_behind(Estate const& estate, Walk const& walk, Hop const& hop);
 
-/// Names the procedure that would create the service, if nothing calls it.
-std::optional<std::string> procedure_note(Server const& server, ServiceName const& service);
-
-/// The defaults on which the outcome of a hop depends.
-std::vector<Assumed> assumptions_of(Estate const& estate, Hop const& hop);
-
-Assumed assumed_on(Server const& server, Assumption const& assumption);
-Assumed assumed_name(Server const& server, std::string_view host);
+/// The procedure that would create the service, if nothing calls it; otherwise null.
+Doubt const* uncalled_procedure(Server const& server, ServiceName const& service);
 
 /// Whether no route of the database was given at all.
 bool has_only_assumed_routes(Server const& server, Database const& database);

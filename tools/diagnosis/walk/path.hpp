@@ -34,13 +34,6 @@ enum class Ending : std::uint8_t {
     no_primary,    ///< the availability group at the address has no primary replica of the database
 };
 
-/// What the input lacks, and how to supply it.
-struct Gap {
-    std::string sentence;
-    std::string advice = {};
-    Kind kind = Kind::not_given;
-};
-
 /// One permitted outcome of one routing decision.
 struct Hop {
     ServerId server = 0;
@@ -51,17 +44,38 @@ struct Hop {
     std::optional<Link> link = {};
     /// The database that receives the message.
     std::string database = {};
-    /// Why the hop is undecided, or why its delivery is only presumed.
-    std::optional<Gap> gap = {};
-    /// The first doubted fact that this hop or an earlier one depends on.
-    std::optional<Doubt> doubt = {};
-    bool inherits_doubt = false;
-    /// The ending that the doubt has replaced with `undecided`.
-    std::optional<Ending> doubted_ending = {};
+    /// What this hop depends on. An uncertain doubt also applies to the hops after it.
+    std::vector<Doubt> doubts = {};
+    /// The ending that an uncertain doubt has replaced with `undecided`.
+    std::optional<Ending> apparent_ending = {};
     /// For `no_primary`: the replica that shows it.
     std::optional<Site> replica = {};
 
     [[nodiscard]] bool is_blocked() const { return ending >= Ending::not_routed; }
+    /// The first doubt that has at least this effect; null if there is none.
+    [[nodiscard]] Doubt const* doubt(Effect least) const {
+        for (auto const& one : doubts)
+            if (one.effect() >= least) return &one;
+        return nullptr;
+    }
+    /// Why the hop's own outcome is unknown or only presumed; null if it is neither.
+    [[nodiscard]] Doubt const* why_unknown() const {
+        if (ending == Ending::undecided && apparent_ending) return doubt(Effect::uncertain);
+        for (auto const& one : doubts)
+            if (one.effect() != Effect::uncertain) return &one;
+        return nullptr;
+    }
+
+    void leave_undecided(Doubt why) {
+        ending = Ending::undecided;
+        doubts = {std::move(why)};
+    }
+    /// A blocked hop that has an uncertain doubt becomes undecided.
+    void apply_doubts() {
+        if (!apparent_ending && doubt(Effect::uncertain) != nullptr &&
+            (is_blocked() || ending == Ending::undecided))
+            apparent_ending = std::exchange(ending, Ending::undecided);
+    }
 };
 
 /// Every path that one message can take.
@@ -100,6 +114,13 @@ struct RoundTrip {
     [[nodiscard]] Walk const& outward() const { return walks.front(); }
     [[nodiscard]] bool is_blocked() const {
         return any_of(walks, [](Walk const& walk) { return walk.is_blocked(); });
+    }
+    /// The first doubt that decides where the message or its reply goes; null if there is none.
+    [[nodiscard]] Doubt const* doubt_on_path() const {
+        for (auto const& walk : walks)
+            for (auto const& hop : walk.hops)
+                if (auto const* doubt = hop.doubt(Effect::uncertain)) return doubt;
+        return nullptr;
     }
     [[nodiscard]] bool is_blocked_at_sender() const {
         return any_of(outward().hops, [](Hop const& hop) { return !hop.previous && hop.is_blocked(); });

@@ -7,7 +7,7 @@
 
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/lookup.hpp"
-#include "diagnosis/walk/doubts.hpp"
+#include "diagnosis/walk/decision_facts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 
 namespace ssbroute::diagnosis {
@@ -24,8 +24,61 @@ void mark_routes_not_given(Estate const& estate, Conversation const& conversatio
         !has_only_assumed_routes(estate.server(conversation.server), origin) ||
         any_of(estate.sites_with(outward.message.to_service_name), is_local))
         return;
-    hop.ending = Ending::undecided;
-    hop.gap = routes_gap(origin.name);
+    hop.leave_undecided(doubt_about(DoubtReason::routes_not_given, {origin.name}));
+}
+
+// If the sending service is in another database and one of the two is unnamed, they may be the same.
+bool may_have_other_origin(Estate const& estate, Conversation const& conversation) {
+    auto const& server = estate.server(conversation.server);
+    return any_of(other_sites_of_sender(estate, conversation), [&](Site const& site) {
+        return server.is_unnamed(site.database) || server.is_unnamed(*conversation.message.origin_database);
+    });
+}
+
+// A question may be about the time after a skipped teardown, unless that leaves no service to send it.
+bool may_follow_teardown(Estate const& estate, Conversation const& conversation) {
+    if (conversation.dialog.source != MessageSource::question) return false;
+    auto const& origin = *conversation.message.origin_database;
+    auto const& removed = estate.server(conversation.server)
+                              .facts(origin)
+                              .doubts.of(Object::service, DoubtReason::teardown_before_question);
+    auto const remains = [&](ServiceName const* service) { return !removed.contains(service->text()); };
+    if (conversation.from_service) return remains(&*conversation.from_service);
+    return removed.empty() || any_of(user_services(estate.database({conversation.server, origin})), remains);
+}
+
+void add_teardown(Server const& server, ServiceName const& service, Hop& hop) {
+    constexpr auto reason = DoubtReason::teardown_before_question;
+    auto const& table = server.facts(hop.decision.lookup.table).doubts;
+    auto const& target = server.facts(hop.database).doubts;
+    for (auto const* removal :
+         {target.find(Object::service, service.text(), reason),
+          table.find(Object::routing, service.text(), reason), table.find(Object::routing, catch_all, reason),
+          target.find(Object::routing, catch_all, reason)})
+        if (removal != nullptr)
+            hop.doubts.push_back(Doubt{removal->place, "", DoubtReason::skipped_teardown}.in(
+                server.name, hop.decision.lookup.table));
+}
+
+// A return leg depends on its delivery. If the message may never be sent, no fault on its path is certain.
+void add_conversation_doubts(Estate const& estate, Conversation const& conversation, RoundTrip& trip) {
+    auto const& sender = estate.server(conversation.server);
+    bool const has_doubted_origin = may_have_other_origin(estate, conversation);
+    bool const may_be_later = may_follow_teardown(estate, conversation);
+    for (auto& walk : trip.walks)
+        for (auto& hop : walk.hops) {
+            auto const& server = estate.server(hop.server);
+            if (may_be_later) add_teardown(server, walk.message.to_service_name, hop);
+            if (has_doubted_origin)
+                hop.doubts.push_back(
+                    missing_use(sender).in(sender.name, *conversation.message.origin_database));
+            if (walk.is_return())
+                if (auto const* doubt = trip.outward().hops[*walk.answered_hop].doubt(Effect::uncertain))
+                    hop.doubts.push_back(*doubt);
+            if (auto const& doubt = conversation.dialog.doubt; doubt && hop.is_blocked())
+                hop.doubts.push_back(doubt->in(server.name, hop.decision.lookup.table));
+            hop.apply_doubts();
+        }
 }
 
 // An acknowledgement is routed for every message that came through the endpoint, even from the same server.
@@ -150,7 +203,13 @@ RoundTrip round_trip(Estate const& estate, Conversation const& conversation, Lim
         trip.is_sender_unknown = services.size() != 1;
         if (!services.empty()) trip.walks.push_back(leg.to_any(services));
     }
-    apply_doubts(estate, conversation, trip);
+    add_conversation_doubts(estate, conversation, trip);
+    return trip;
+}
+
+RoundTrip disregarding_doubts(RoundTrip trip) {
+    for (auto& walk : trip.walks)
+        for (auto& hop : walk.hops) hop.ending = hop.apparent_ending.value_or(hop.ending);
     return trip;
 }
 

@@ -1,6 +1,5 @@
 #include "diagnosis/walk/walk.hpp"
 
-#include <fmt/format.h>
 #include <set>
 #include <utility>
 
@@ -8,7 +7,7 @@
 #include "diagnosis/estate/standbys.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/host_and_port.hpp"
-#include "diagnosis/walk/doubts.hpp"
+#include "diagnosis/walk/decision_facts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 
 namespace ssbroute::diagnosis {
@@ -23,40 +22,10 @@ std::vector<Address> next_addresses(Outcome const& outcome) {
     return {};
 }
 
-Gap listener_gap(Link const& link) {
-    auto const listener = host_and_port(link.address.text()).host;
-    if (link.given_replicas == ListenerRole::secondary)
-        return {fmt::format("Listener {} leads to the primary replica, and only a secondary was given.",
-                            listener),
-                "Add an export of the server that has the primary role."};
-    return {
-        fmt::format("The exports do not show which server is the primary replica behind listener {}.",
-                    listener),
-        "Export the replicas again with the current collection query, or make the listener an alias of its "
-        "primary."};
-}
-
-Gap principal_gap(Route const& route) {
-    return {fmt::format(
-                "Mirrored route {} names a broker identifier that no given database at its addresses has.",
-                route.name),
-            "Add exports of both mirroring partners, and compare the route's BROKER_INSTANCE with the "
-            "principal's service_broker_guid."};
-}
-
-Gap forwarder_gap(Route const& route, Server const& forwarder) {
-    return {
-        fmt::format(
-            "Mirrored route {} leads to {}, a forwarder that is not known to host the target database. "
-            "A mirrored route sends only to a server that claims to be that database's principal.",
-            route.name, forwarder.name),
-        "Use the addresses of the mirroring partners, or a route without MIRROR_ADDRESS to the forwarder."};
-}
-
 class Walker {
 public:
     Walker(Estate const& estate, Walk& walk, Limits const& limits)
-        : estate_(estate), walk_(walk), limits_(limits) {}
+        : estate_(estate), walk_(walk), limits_(limits), facts_(estate) {}
 
     // Depth first, so that a hop to a server on the current path is a loop.
     void run(ServerId start) {
@@ -109,54 +78,71 @@ private:
         if (decisions) {
             for (auto& decision : *decisions) follow({server, previous, std::move(decision)});
         } else {
-            Hop hop{server, previous, {}, Ending::undecided};
-            hop.gap = Gap{fmt::format("The routes could not be evaluated: {}.", decisions.error().message)};
-            walk_.hops.push_back(std::move(hop));
+            Hop hop{server, previous};
+            hop.leave_undecided(doubt_about(DoubtReason::routes_not_evaluated, {decisions.error().message}));
+            add(std::move(hop));
         }
         path_.push_back({server, first, walk_.hops.size()});
     }
 
-    void follow(Hop hop) {
-        auto const addresses = next_addresses(hop.decision.outcome);
-        if (addresses.empty()) return stay(std::move(hop));
-        for (auto& link : links_to(estate_, hop.server, addresses, walk_.addressee(hop))) {
+    // Adds the hop, with the uncertain doubts of the hop before it and of the facts that were read for it.
+    void add(Hop hop) {
+        auto const of_connection = facts_.take();
+        read_decision_facts(estate_, walk_, hop, facts_);
+        for (auto const& one : of_connection) facts_.record(&one);
+        if (auto const* before = walk_.before(hop))
+            if (auto const* inherited = before->doubt(Effect::uncertain)) hop.doubts.push_back(*inherited);
+        for (auto const& one : facts_.take())
+            if (one.effect() == Effect::uncertain)
+                hop.doubts.push_back(one.in(estate_.server(hop.server).name, hop.decision.lookup.table));
+        walk_.hops.push_back(std::move(hop));
+    }
+
+    bool is_endpoint_down(ServerId server) {
+        bool const is_missing = is_known_to_be(facts_.read(server, &EndpointFacts::exists), false);
+        auto const& state = facts_.read(server, &EndpointFacts::state);
+        return is_missing || (state && state->value != EndpointState::started);
+    }
+
+    void follow(Hop decided) {
+        auto const addresses = next_addresses(decided.decision.outcome);
+        if (addresses.empty()) return stay(std::move(decided));
+        for (auto& link : links_to(estate_, decided.server, addresses, walk_.addressee(decided))) {
+            auto hop = decided;
             hop.link = std::move(link);
-            hop.gap.reset();
             hop.ending = connect(hop);
-            if (hop.ending == Ending::undecided) hop.gap = principal_gap(*hop.decision.lookup.route);
+            auto const& route = hop.decision.lookup.route;
+            if (hop.ending == Ending::undecided)
+                hop.leave_undecided(doubt_about(DoubtReason::principal_not_given, {route->name}));
             if (hop.ending == Ending::passed_on && addresses.size() > 1 &&
-                only_forwards(estate_, hop.link->to->server, walk_.addressee(hop))) {
-                hop.ending = Ending::undecided;
-                hop.gap = forwarder_gap(*hop.decision.lookup.route, estate_.server(hop.link->to->server));
-            }
+                only_forwards(estate_, hop.link->to->server, walk_.addressee(hop)))
+                hop.leave_undecided(doubt_about(DoubtReason::mirror_is_forwarder,
+                                                {route->name, estate_.server(hop.link->to->server).name}));
             if (hop.ending == Ending::unknown_server) hop.link->to.reset();
-            if (hop.ending == Ending::unknown_server && hop.link->given_replicas != ListenerRole::none) {
+            if (hop.ending == Ending::unknown_server && hop.link->given_replicas != ListenerRole::none)
                 end_at_listener(hop);
-            }
             if (hop.ending == Ending::unknown_server) end_at_ambiguous_name(hop);
-            walk_.hops.push_back(hop);
+            add(std::move(hop));
         }
     }
 
     void end_at_ambiguous_name(Hop& hop) const {
         auto const& address = hop.link->address;
-        auto const ambiguity = address_ambiguity(estate_, hop.server, address);
-        if (!ambiguity) return;
-        hop.ending = Ending::undecided;
-        hop.gap =
-            Gap{fmt::format("The input does not show which server is at {}: {}.", address.text(), *ambiguity),
-                fmt::format("Give each server its qualified name with --instance, or add --alias {}=NAME.",
-                            host_and_port(address.text()).host)};
+        if (auto const ambiguity = address_ambiguity(estate_, hop.server, address))
+            hop.leave_undecided(
+                doubt_about(DoubtReason::server_ambiguous,
+                            {address.text(), *ambiguity, host_and_port(address.text()).host}));
     }
 
     // No given server is the primary behind the listener. That blocks the message if the group has no
     // primary, or
     // if the database's primary is in another group, as after the failover of a distributed group.
     void end_at_listener(Hop& hop) const {
-        hop.ending = Ending::undecided;
-        hop.gap = listener_gap(*hop.link);
-        if (hop.link->given_replicas != ListenerRole::secondary) return;
+        bool const has_secondary = hop.link->given_replicas == ListenerRole::secondary;
         auto const listener = host_and_port(hop.link->address.text()).host;
+        hop.leave_undecided(doubt_about(
+            has_secondary ? DoubtReason::only_secondary_given : DoubtReason::primary_not_shown, {listener}));
+        if (!has_secondary) return;
         for (auto const& match : estate_.index().hosts.resolve(hop.server, hop.link->address))
             for (auto const& site : standbys_for(estate_, match.server, walk_.addressee(hop))) {
                 if (!may_be_behind(estate_.server(site.server), site.database, listener)) continue;
@@ -164,10 +150,8 @@ private:
                 if (primary != nullptr ? is_in_other_group(*primary, site) : lacks_primary(estate_, site))
                     return end_without_primary(hop, site);
                 if (primary != nullptr)
-                    hop.gap =
-                        Gap{fmt::format("The export of the primary does not list listener {}.", listener),
-                            fmt::format("If it leads there, add --alias {}={}.", listener,
-                                        estate_.server(primary->server).name)};
+                    hop.leave_undecided(doubt_about(DoubtReason::listener_not_listed,
+                                                    {listener, estate_.server(primary->server).name}));
             }
     }
 
@@ -182,11 +166,12 @@ private:
     static void end_without_primary(Hop& hop, Site const& replica) {
         hop.ending = Ending::no_primary;
         hop.replica = replica;
-        hop.gap.reset();
+        hop.doubts.clear();
     }
 
     void stay(Hop hop) {
-        if (hop.decision.looped && estate_.server(hop.server).is_endpoint_down()) {
+        if (hop.decision.looped) facts_.read(hop.server, &EndpointFacts::port);
+        if (hop.decision.looped && is_endpoint_down(hop.server)) {
             hop.ending = Ending::no_endpoint_here;
         } else if (auto const* deliver = std::get_if<Deliver>(&hop.decision.outcome)) {
             hop.database = deliver->database;
@@ -195,15 +180,17 @@ private:
         } else if (auto const* presumed = presumed_database(estate_, walk_, hop)) {
             hop.database = presumed->name;
             hop.ending = Ending::delivered;
-            hop.gap = identifier_gap(estate_.server(hop.server), hop.database, *hop.decision.unlocated);
-        } else {
-            hop.gap = gap_behind(estate_, walk_, hop);
-            hop.ending = hop.gap ? Ending::undecided : Ending::not_routed;
-            if (hop.gap && hop.previous && hop.decision.misses_service)
+            hop.doubts = {doubt_about(DoubtReason::identifier_not_given,
+                                      {hop.database, hop.decision.unlocated->text()})};
+        } else if (auto gap = gap_behind(estate_, walk_, hop)) {
+            hop.leave_undecided(std::move(*gap));
+            if (hop.previous && hop.decision.misses_service)
                 for (auto const& site : standbys_for(estate_, hop.server, walk_.addressee(hop)))
                     if (lacks_primary(estate_, site)) end_without_primary(hop, site);
+        } else {
+            hop.ending = Ending::not_routed;
         }
-        walk_.hops.push_back(std::move(hop));
+        add(std::move(hop));
     }
 
     // Mirroring partners are asked about the route's identifier, even if the message has none. A database
@@ -231,17 +218,18 @@ private:
                       });
     }
 
-    [[nodiscard]] Ending connect(Hop const& hop) const {
+    Ending connect(Hop const& hop) {
         auto const& address = hop.link->address;
         auto const& to = hop.link->to;
+        bool const is_down_here = is_endpoint_down(hop.server);
+        bool const is_down_there = to && is_endpoint_down(to->server);
+        if (to) facts_.read(to->server, &EndpointFacts::port);  // `has_port` depends on it
         if (!address.is_well_formed() || address.text().find('\\') != std::string::npos)
             return Ending::bad_address;
-        if (estate_.server(hop.server).is_endpoint_down()) return Ending::no_endpoint_here;
+        if (is_down_here) return Ending::no_endpoint_here;
         if (to && to->has_port && has_only_namesakes(hop))
             return is_mirrored_route_stale(hop) ? Ending::no_principal : Ending::undecided;
-        if (to && to->has_port)
-            return estate_.server(to->server).is_endpoint_down() ? Ending::no_endpoint_there
-                                                                 : Ending::passed_on;
+        if (to && to->has_port) return is_down_there ? Ending::no_endpoint_there : Ending::passed_on;
         if (host_and_port(address.text()).port == database_engine_port) return Ending::wrong_port;
         // Another port of a given computer can belong to an instance that was not given.
         bool const is_for_given_server =
@@ -253,6 +241,7 @@ private:
     Estate const& estate_;
     Walk& walk_;
     Limits const& limits_;
+    FactReader facts_;
     std::vector<Visit> path_;
     // Servers that have received the message from outside, and its identifier there.
     std::set<std::pair<ServerId, std::optional<BrokerIdentifier>>> visited_;
@@ -263,7 +252,7 @@ private:
 
 Walk walk_from(Estate const& estate, ServerId start, Walk walk, Limits const& limits) {
     Walker(estate, walk, limits).run(start);
-    apply_doubts(estate, walk);
+    for (auto& hop : walk.hops) hop.apply_doubts();
     return walk;
 }
 

@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "diagnosis/estate_testing.hpp"
-#include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/round_trip.hpp"
 
 namespace ssbroute::test {
@@ -119,9 +118,9 @@ TEST_F(Walking, AMissingServiceBlocksOnlyIfTheServicesWereGiven) {
     parts.services.clear();
     EXPECT_THAT(outward().back(), Pair("depot", Ending::not_routed));
     EXPECT_EQ(trip().walks.size(), 1U);
-    hosts["depot"].background.assumptions = {{Unknown::services, "", ""}};
+    hosts["depot"].background.assumptions = {{.reason = DoubtReason::services_assumed}};
     EXPECT_THAT(outward().back(), Pair("depot", Ending::undecided));
-    EXPECT_TRUE(trip().outward().hops.back().gap);
+    EXPECT_NE(trip().outward().hops.back().why_unknown(), nullptr);
 }
 
 TEST_F(Walking, AnAcknowledgementMustReachTheSenderAndNotItsCopy) {

@@ -53,9 +53,9 @@ void print_list(Output& output) {
 
 // An assumption about a database without services or named routes cannot hide a finding, unless the
 // input is about that database alone.
-bool may_hide_finding(diagnosis::Estate const& estate, diagnosis::Assumed const& assumption) {
-    if (assumption.id == diagnosis::id(diagnosis::Kind::server_not_given) ||
-        assumption.id == diagnosis::script_not_run || assumption.database.empty())
+bool may_hide_finding(diagnosis::Estate const& estate, Doubt const& assumption) {
+    if (assumption_id(assumption) == diagnosis::id(diagnosis::Kind::server_not_given) ||
+        assumption.reason == DoubtReason::script_not_run || assumption.database.empty())
         return true;
     auto const& instance = estate.server(estate.index().servers.at(assumption.server)).instance;
     auto const* database = instance.database(assumption.database);
@@ -72,7 +72,7 @@ void print_findings(Output& output, diagnosis::Estate const& estate, diagnosis::
     std::size_t statements = 0;
     std::erase_if(shown, [&](auto const& one) {
         return !lists_assumptions && (!may_hide_finding(estate, one) ||
-                                      (is_about_statement(one) && ++statements > most_statements));
+                                      (one.is_about_statement() && ++statements > most_statements));
     });
     auto const closing = summary(report.findings, in_input) + labeled_line("waiting", report.waiting) +
                          assumptions_text(estate, shown);

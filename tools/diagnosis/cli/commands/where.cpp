@@ -24,7 +24,7 @@ constexpr auto nothing_waits =
 
 bool may_hide_messages(formats::Reported const& one) {
     return one.is_omission &&
-           (one.severity >= Severity::warning || one.message.starts_with(formats::dialog_not_evaluated));
+           (one.severity >= Severity::warning || one.kind == formats::RemarkKind::dialog_not_evaluated);
 }
 
 }  // namespace
@@ -130,7 +130,7 @@ ExitStatus Where::run() const {
     // The dialogs of the input do not affect the answer about another message.
     if (to_)
         for (auto& one : input->reported)
-            if (one.message.starts_with(formats::dialog_not_evaluated)) one.is_omission = false;
+            if (one.kind == formats::RemarkKind::dialog_not_evaluated) one.is_omission = false;
     if (!to_ && input->estate.index().conversations.empty() &&
         (!diagnosis::are_queues_empty(input->estate) ||
          std::any_of(input->reported.begin(), input->reported.end(), may_hide_messages))) {

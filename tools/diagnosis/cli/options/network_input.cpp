@@ -73,7 +73,7 @@ Expected<std::vector<NamedTimeline>> NetworkInput::timelines() const {
     auto const& estate = std::get<diagnosis::Estate>(*input);
     bool has_unknown_path = false;
     auto network = diagnosis::simulated_network(estate, [&](diagnosis::Conversation const& one) {
-        auto reason = diagnosis::UnknownPaths(estate, one).reason();
+        auto reason = why_untraceable(estate, one, assess(estate, one, diagnosis::routing_checks));
         has_unknown_path |= !reason.empty();
         return reason;
     });

@@ -75,32 +75,27 @@ std::string remedy_text(diagnosis::Estate const& estate, diagnosis::Diagnostic c
     return text;
 }
 
-std::string assumptions_text(diagnosis::Estate const& estate,
-                             std::vector<diagnosis::Assumed> const& assumptions) {
+std::string assumptions_text(diagnosis::Estate const& estate, std::vector<Doubt> const& assumptions) {
     std::string text;
     for (auto const& one : assumptions)
-        text += labeled_line(estate.size() > 1 ? "assumption for " + one.server : "assumption", one.sentence);
+        text += labeled_line(estate.size() > 1 ? "assumption for " + one.server : "assumption",
+                             assumption_text(one));
     return text;
 }
 
-bool is_about_statement(diagnosis::Assumed const& assumption) {
-    return assumption.id == id(Unknown::statement);
-}
-
-std::string other_assumptions_text(diagnosis::Estate const& estate,
-                                   std::vector<diagnosis::Assumed> const& shown,
-                                   std::vector<diagnosis::Assumed> omitted, bool lists_all) {
+std::string other_assumptions_text(diagnosis::Estate const& estate, std::vector<Doubt> const& shown,
+                                   std::vector<Doubt> omitted, bool lists_all) {
     for (diagnosis::ServerId server = 0; server < estate.size(); ++server)
-        for (auto const& one : estate.server(server).background.assumptions)
-            omitted.push_back({id(one.unknown), estate.server(server).name, one.database, one.sentence});
+        for (auto const& one : estate.server(server).background.assumptions) omitted.push_back(one);
     std::set<std::pair<std::string, std::string>> seen;
-    for (auto const& one : shown) seen.emplace(one.server, one.sentence);
-    std::vector<diagnosis::Assumed> others;
+    for (auto const& one : shown) seen.emplace(one.server, assumption_text(one));
+    std::vector<Doubt> others;
     for (auto& one : omitted)
-        if (seen.emplace(one.server, one.sentence).second) others.push_back(std::move(one));
+        if (seen.emplace(one.server, assumption_text(one)).second) others.push_back(std::move(one));
     if (lists_all) return assumptions_text(estate, others);
-    auto const is_default = [](diagnosis::Assumed const& one) {
-        return !is_about_statement(one) && one.id != id(Unknown::host_name) &&
+    auto const is_default = [](Doubt const& one) {
+        return !one.is_about_statement() && one.reason != DoubtReason::names_merged &&
+               one.reason != DoubtReason::names_kept_apart &&
                (one.database.empty() || is_system_database(one.database));
     };
     if (std::all_of(others.begin(), others.end(), is_default)) return "";

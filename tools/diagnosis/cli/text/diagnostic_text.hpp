@@ -22,17 +22,12 @@ std::string place_text(Place const& place);
 /// The notes, advice and fix.
 std::string remedy_text(diagnosis::Estate const& estate, diagnosis::Diagnostic const& diagnostic);
 
-std::string assumptions_text(diagnosis::Estate const& estate,
-                             std::vector<diagnosis::Assumed> const& assumptions);
-
-/// Whether the assumption says that a statement could not be evaluated.
-bool is_about_statement(diagnosis::Assumed const& assumption);
+std::string assumptions_text(diagnosis::Estate const& estate, std::vector<Doubt> const& assumptions);
 
 /// The assumptions that were `omitted`, and the others about the input that were not `shown`. Unless
 /// `lists_all`, one line counts them. The defaults of every script, such as the routes of msdb, get no line.
-std::string other_assumptions_text(diagnosis::Estate const& estate,
-                                   std::vector<diagnosis::Assumed> const& shown,
-                                   std::vector<diagnosis::Assumed> omitted, bool lists_all);
+std::string other_assumptions_text(diagnosis::Estate const& estate, std::vector<Doubt> const& shown,
+                                   std::vector<Doubt> omitted, bool lists_all);
 
 /// Says where the input has parts that were not used, so that a result never looks complete without them.
 std::string omissions_line(std::vector<formats::Reported> const& reported);

@@ -168,7 +168,7 @@ std::string diff_text(diagnosis::EstateComparison const& result, std::string con
     if (!result.assumptions.empty()) text += "This result depends on incomplete input:\n";
     for (auto const& one : result.assumptions) {
         auto const& file = one.side == ComparedSide::first ? first : second;
-        text += visible(fmt::format("    {}: {}", file, one.assumption.sentence)) + "\n";
+        text += visible(fmt::format("    {}: {}", file, assumption_text(one.assumption))) + "\n";
     }
     return text;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -86,7 +87,8 @@ bool is_always(MessageAnswer const& answer) {
 // A diagnostic then names the statement, and no other assumption can change the verdict.
 bool is_in_doubt(MessageAnswer const& answer) {
     return answer.verdict == diagnosis::Verdict::cannot_tell &&
-           std::any_of(answer.assumptions.begin(), answer.assumptions.end(), is_about_statement);
+           std::any_of(answer.assumptions.begin(), answer.assumptions.end(),
+                       std::mem_fn(&Doubt::is_about_statement));
 }
 
 // The first routing decision, unless the verdict contradicts it or a statement puts it in doubt. Nothing is
@@ -103,8 +105,8 @@ std::string headline(MessageAnswer const& answer) {
     return is_followed ? outcomes_text(answer) + ", then " + verdict : outcomes_text(answer);
 }
 
-bool is_shown_with(MessageAnswer const& answer, diagnosis::Assumed const& assumption) {
-    return assumption.id == diagnosis::script_not_run || !is_in_doubt(answer);
+bool is_shown_with(MessageAnswer const& answer, Doubt const& assumption) {
+    return assumption.reason == DoubtReason::script_not_run || !is_in_doubt(answer);
 }
 
 std::string answer_assumptions_text(diagnosis::Estate const& estate, MessageAnswer const& answer) {
@@ -218,7 +220,7 @@ std::string example_line(diagnosis::Diagnosis const& found, diagnosis::MessageGr
 }  // namespace
 
 std::string message_in_words(diagnosis::Estate const& estate, MessageAnswer const& answer) {
-    auto const message = estate.identifiers().as_given(answer.scenario.message());
+    auto const message = diagnosis::as_given(answer.scenario.message());
     auto text = estate.size() > 1 ? answer.server + ": " : std::string();
     text += message.to_service_name.text() + " from " + message.origin_database.value_or("outside");
     if (message.to_broker_instance) text += ", identifier " + message.to_broker_instance->text();
@@ -280,13 +282,13 @@ std::string group_text(diagnosis::Diagnosis const& found, diagnosis::MessageGrou
 
 std::string closing_text(diagnosis::Diagnosis const& found, std::vector<formats::Reported> const& reported,
                          bool lists_assumptions) {
-    std::vector<diagnosis::Assumed> shown;
-    std::vector<diagnosis::Assumed> omitted;
+    std::vector<Doubt> shown;
+    std::vector<Doubt> omitted;
     bool has_clean_answer = false;
     bool lacks_server = false;
     for (auto const& answer : found.answers) {
         for (auto const& one : answer.assumptions)
-            (is_shown_with(answer, one) || is_about_statement(one) ? shown : omitted).push_back(one);
+            (is_shown_with(answer, one) || one.is_about_statement() ? shown : omitted).push_back(one);
         has_clean_answer |= answer.verdict != diagnosis::Verdict::blocked;
         for (auto const& one : answer.diagnostics) lacks_server |= !one.unknown_address.empty();
     }

@@ -11,6 +11,7 @@
 #include "diagnosis/model/host_and_port.hpp"
 #include "formats/json/json_text.hpp"
 #include "model/ascii.hpp"
+#include "model/stand_in.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::formats {
@@ -109,16 +110,6 @@ RouteDefinition merged(RouteDefinition below, RouteDefinition const& above) {
 template <typename Value>
 std::optional<Value> optional_of(std::optional<std::string> const& text) {
     return text ? std::optional(Value(*text)) : std::nullopt;
-}
-
-// A definition that gives an address.
-Route made(std::string_view name, RouteDefinition const& definition, std::optional<UtcTime> lifetime) {
-    return {std::string(name),
-            optional_of<ServiceName>(definition.service_name),
-            optional_of<BrokerIdentifier>(definition.broker_instance),
-            lifetime,
-            Address(*definition.address),
-            optional_of<Address>(definition.mirror_address)};
 }
 
 // When a route whose lifetime counts from `now` expires; of what no time can hold, the nearest that one can.
@@ -236,6 +227,7 @@ void Server::set_state(DatabaseEntry& entry, std::optional<BrokerIdentifier> ser
         auto const found = enabled_identifiers_.find(entry.service_broker_guid->canonical());
         if (--found->second == 0) enabled_identifiers_.erase(found);
     }
+    remember_placeholder(service_broker_guid);
     entry.service_broker_guid = std::move(service_broker_guid);
     entry.broker = broker;
     bool const counted_now = entry.service_broker_guid && entry.broker == Broker::enabled;
@@ -257,6 +249,7 @@ Complaints Server::create_database(std::string_view database) {
     }
     auto& entry = add_database(database);
     entry.is_known = entry.knows_routes = entry.facts.has_service_list = true;
+    entry.facts.has_literal_name = database == unnamed_database;
     return {};
 }
 
@@ -295,7 +288,7 @@ Complaints Server::change_broker(std::string_view database, BrokerChange change)
         case BrokerChange::renew:
             renewed_.insert(entry->name);
             set_state(*entry, std::nullopt, Broker::enabled);
-            entry->facts.doubted_identifier.reset();
+            entry->facts.doubts.erase(Object::identifier);
             return {};
         case BrokerChange::enable: break;
     }
@@ -319,7 +312,8 @@ Complaints Server::create_service(std::string_view database, std::string_view se
         return with_kind(RemarkKind::object_exists,
                          without_effect(fmt::format("message 2714: service {} already exists in database {}",
                                                     in_quotes(service), in_quotes(entry->name))));
-    entry->facts.dropped_services.erase(std::string(service));
+    facts_.describes_services = true;
+    entry->facts.doubts.erase(Object::service, service, DoubtReason::service_dropped);
     dropped_with_.erase(std::string(service));
     if (contracts == Contracts::none) entry->without_contract.emplace(service);
     return {};
@@ -334,7 +328,7 @@ Complaints Server::drop_service(std::string_view database, std::string_view serv
     if (entry == nullptr) return no_database(database);
     entry->without_contract.erase(std::string(service));
     entry->facts.services.erase(std::string(service));
-    entry->facts.doubted_services.erase(std::string(service));
+    entry->facts.doubts.erase(Object::service, service);
     if (entry->services.remove(service)) return {};
     return without_effect_unless(!entry->facts.has_service_list && !entry->services.was_removed(service),
                                  numbered(15151, fmt::format("service {} does not exist in database {}",
@@ -342,6 +336,18 @@ Complaints Server::drop_service(std::string_view database, std::string_view serv
 }
 
 // Routes.
+
+// The definition must have an address.
+Route Server::made(std::string_view name, RouteDefinition const& definition,
+                   std::optional<UtcTime> lifetime) const {
+    auto const& identifier = definition.broker_instance;
+    return {std::string(name),
+            optional_of<ServiceName>(definition.service_name),
+            identifier ? std::optional(identifier_from(*identifier)) : std::nullopt,
+            lifetime,
+            Address(*definition.address),
+            optional_of<Address>(definition.mirror_address)};
+}
 
 Server::Judgment Server::judge(std::string_view route, RouteDefinition const& definition, UtcTime now) const {
     Judgment judgment;
@@ -421,7 +427,7 @@ Complaints Server::drop_route(std::string_view database, std::string_view route)
     auto* entry = databases_.find(database);
     if (entry == nullptr) return no_database(database);
     if (auto const* existing = entry->routes.find(route)) entry->facts.routes.erase(existing->name);
-    entry->facts.doubted_routes.erase(ascii::lower(route));
+    entry->facts.doubts.erase(Object::route, ascii::lower(route));
     entry->doubted_services_of.erase(ascii::lower(route));
     if (entry->routes.remove(route)) return {};
     return without_effect_unless(!entry->knows_routes && !entry->routes.was_removed(route),
@@ -433,10 +439,16 @@ Complaints Server::drop_route(std::string_view database, std::string_view route)
 void Server::set_endpoint(std::optional<int> port, std::optional<MessageForwarding> forwarding) {
     if (port) port_ = port;
     if (!is_known_to_be(facts_.endpoint.exists, true)) facts_.endpoint.exists = Known<bool>{true};
+    facts_.endpoint.is_dropped = false;
     if (forwarding) forwarding_ = *forwarding;
 }
 
 void Server::drop_endpoint(Place const& place) {
+    clear_endpoint(place);
+    facts_.endpoint.is_dropped = true;
+}
+
+void Server::clear_endpoint(Place const& place) {
     port_.reset();
     assumed_port_.reset();
     loaded_addresses_.clear();
@@ -464,9 +476,10 @@ void Server::set_database(std::string_view database, std::optional<BrokerIdentif
     auto& entry = database_or_new(database);
     entry.is_known = true;
     knows_databases_ = true;
+    entry.facts.has_literal_name = database == unnamed_database;
     entry.doubted_existence.reset();
     entry.is_replicated.reset();
-    if (service_broker_guid) entry.facts.doubted_identifier.reset();
+    if (service_broker_guid) entry.facts.doubts.erase(Object::identifier);
     set_state(entry, std::move(service_broker_guid), broker);
 }
 
@@ -486,10 +499,26 @@ void Server::set_identifier(std::string_view database, BrokerIdentifier identifi
     entry.is_placeholder_newer_than_doubt = true;
 }
 
+void Server::remember_placeholder(std::optional<BrokerIdentifier> const& identifier) {
+    if (identifier && identifier->is_placeholder()) placeholders_.insert(identifier->text());
+}
+
+BrokerIdentifier Server::identifier_from(std::string text) const {
+    return placeholders_.contains(text) ? BrokerIdentifier::placeholder(std::move(text))
+                                        : BrokerIdentifier(std::move(text));
+}
+
+bool Server::has_placeholder(std::string_view text) const {
+    auto const candidates = stand_in_candidates(text);
+    return std::any_of(candidates.begin(), candidates.end(),
+                       [&](auto one) { return placeholders_.contains(one); });
+}
+
 std::optional<Doubt> Server::doubt_on_placeholder(std::string_view database) const {
     auto const* entry = databases_.find(database);
-    return entry == nullptr || entry->is_placeholder_newer_than_doubt ? std::nullopt
-                                                                      : entry->facts.doubted_identifier;
+    if (entry == nullptr || entry->is_placeholder_newer_than_doubt) return std::nullopt;
+    auto const* doubt = entry->facts.doubts.find(Object::identifier);
+    return doubt != nullptr ? std::optional(*doubt) : std::nullopt;
 }
 
 void Server::reveal_in_routes(RevealedIdentifiers const& revealed) {
@@ -507,15 +536,14 @@ Complaints Server::set_routes(std::string_view database, std::vector<Route> rout
     entry.facts.routes.clear();
     entry.is_known = entry.knows_routes = true;
     entry.facts.lacks_lifetimes = false;
-    entry.facts.doubted_routes.clear();
-    entry.facts.doubted_routing.clear();
-    entry.facts.dropped_routing.clear();
-    entry.facts.torn_down_routing.clear();
+    entry.facts.doubts.clear(Object::route);
+    entry.facts.doubts.clear(Object::routing);
     entry.doubted_services_of.clear();
     Complaints complaints;
     for (auto& route : routes) {
         auto const name = route.name;
         route_domains_.add(route);
+        remember_placeholder(route.broker_instance);
         if (entry.routes.add(name, std::move(route)) == nullptr)
             complaints.push_back({Severity::error, second_route(name, entry.name)});
     }
@@ -527,9 +555,8 @@ void Server::set_services(std::string_view database, std::vector<ServiceName> se
     auto& entry = database_or_new(database);
     entry.services = {};
     entry.facts.services.clear();
-    entry.facts.doubted_services.clear();
-    entry.facts.dropped_services.clear();
-    entry.facts.torn_down_services.clear();
+    entry.facts.doubts.clear(Object::service);
+    facts_.describes_services = true;
     entry.queue_statuses.clear();
     entry.is_known = entry.facts.has_service_list = entry.has_exported_services = true;
     for (auto& service : services) {
@@ -570,6 +597,9 @@ Complaints Server::load(Instance const& instance, Background const& background) 
             complaints.push_back(std::move(complaint));
     }
     restore(background);
+    for (auto const& database : instance.databases())
+        facts_.describes_services |=
+            !std::all_of(database.services.begin(), database.services.end(), is_built_in);
     return complaints;
 }
 
@@ -577,8 +607,9 @@ Complaints Server::load(Instance const& instance, Background const& background) 
 
 void Server::restore(Background const& background) {
     restore_facts(background.facts);
-    bool const lists_all = std::none_of(background.assumptions.begin(), background.assumptions.end(),
-                                        [](auto const& one) { return one.unknown == Unknown::services; });
+    bool const lists_all =
+        std::none_of(background.assumptions.begin(), background.assumptions.end(),
+                     [](auto const& one) { return one.reason == DoubtReason::services_assumed; });
     for (auto const& name : databases())
         if (auto& entry = *databases_.find(name); entry.has_exported_services)
             entry.facts.has_service_list |= lists_all;
@@ -586,23 +617,13 @@ void Server::restore(Background const& background) {
         if (auto* entry = databases_.find(database)) entry->without_contract.insert(service);
     for (auto const& one : background.assumptions) {
         auto* entry = databases_.find(one.database);
-        switch (one.unknown) {
-            case Unknown::routes:
-                if (entry != nullptr) entry->knows_routes = false;
-                break;
-            case Unknown::services: knows_databases_ = false; break;
-            case Unknown::port:
-                for (auto const& address : loaded_addresses_)
-                    if (auto const host = diagnosis::host_and_port(address.canonical()).host;
-                        address.is_network() && address.is_well_formed() &&
-                        !diagnosis::is_loopback_host(host))
-                        add_host(host);
-                loaded_addresses_.clear();
-                break;
-            case Unknown::statement:
-            case Unknown::lifetimes:
-            case Unknown::host_name: break;  // the facts have these
-        }
+        if (one.reason == DoubtReason::routes_assumed && entry != nullptr) entry->knows_routes = false;
+        if (one.reason == DoubtReason::services_assumed) knows_databases_ = false;
+        if (one.reason != DoubtReason::port_assumed) continue;
+        for (auto const& address : std::exchange(loaded_addresses_, {}))
+            if (auto const host = diagnosis::host_and_port(address.canonical()).host;
+                address.is_network() && address.is_well_formed() && !diagnosis::is_loopback_host(host))
+                add_host(host);
     }
 }
 
@@ -623,22 +644,16 @@ Background Server::background() const {
         auto const* route = entry.routes.find(auto_created_local().name);
         bool const is_untouched = entry.routes.size() == 1 && route != nullptr;
         result.assumptions.push_back(
-            {Unknown::routes, entry.name,
-             fmt::format("{} {} only the default route, AutoCreatedLocal (its routes were not given)",
-                         in_quotes(entry.name), is_untouched ? "has" : "started with")});
+            doubt_about(DoubtReason::routes_assumed,
+                        {in_quotes(entry.name), is_untouched ? "has" : "started with"})
+                .in("", entry.name));
     });
-    if (lacks_lifetimes)
-        result.assumptions.push_back(
-            {Unknown::lifetimes, "", "no route has expired (an export has no lifetime column)"});
+    if (lacks_lifetimes) result.assumptions.push_back(doubt_about(DoubtReason::lifetimes_assumed));
     if (!knows_services)
-        result.assumptions.push_back(
-            {Unknown::services, "",
-             fmt::format("{} has no other services (a full list was not given)", called(name_))});
+        result.assumptions.push_back(doubt_about(DoubtReason::services_assumed, {called(name_)}));
     if (assumed_port_ && !port_)
         result.assumptions.push_back(
-            {Unknown::port, "",
-             fmt::format("the Service Broker endpoint of {} listens on port {} (its port was not given)",
-                         called(name_), *assumed_port_)});
+            doubt_about(DoubtReason::port_assumed, {called(name_), std::to_string(*assumed_port_)}));
     for (auto& one : assumptions_about_doubts(result.facts)) result.assumptions.push_back(std::move(one));
     return result;
 }

@@ -63,11 +63,11 @@ struct Complaint {
 /// None where a statement is simply done.
 using Complaints = std::vector<Complaint>;
 
-/// The key of a route with this SERVICE_NAME in DatabaseFacts::doubted_routing.
+/// The key of a route with this SERVICE_NAME under Object::routing.
 std::string routing_key(std::optional<std::string> const& service);
 
 /// The statements behind a server's doubts.
-std::vector<Assumption> assumptions_about_doubts(ServerFacts const& facts);
+std::vector<Doubt> assumptions_about_doubts(ServerFacts const& facts);
 
 /// The real identifiers behind placeholders.
 using RevealedIdentifiers = std::map<BrokerIdentifier, BrokerIdentifier>;
@@ -256,6 +256,8 @@ public:
 
     /// DROP ENDPOINT: no port is known any more, and nothing is forwarded.
     void drop_endpoint(Place const& place);
+    /// The same for an export that shows no endpoint.
+    void clear_endpoint(Place const& place);
     /// The port, if nothing says it and there may be an endpoint; for a server whose computer has a name.
     void assume_port(int port);
     /// Another name of the computer it runs on; what cannot stand in an address is passed over.
@@ -265,6 +267,11 @@ public:
     [[nodiscard]] HostDomains const& route_domains() const { return route_domains_; }
     /// Gives a database a placeholder, or the real identifier that an export reveals for one.
     void set_identifier(std::string_view database, BrokerIdentifier identifier);
+    /// T-SQL handles identifiers as text. This turns the text of one of the server's placeholders back into
+    /// it.
+    [[nodiscard]] BrokerIdentifier identifier_from(std::string text) const;
+    /// Whether the text contains one of the server's placeholders.
+    [[nodiscard]] bool has_placeholder(std::string_view text) const;
     /// The statement that may have changed the identifier since the database got its placeholder.
     [[nodiscard]] std::optional<Doubt> doubt_on_placeholder(std::string_view database) const;
     void reveal_in_routes(RevealedIdentifiers const& revealed);
@@ -323,7 +330,7 @@ private:
         std::map<std::string, std::set<std::string>> contract_users = {};
         bool started_empty = false;
         /// The placeholder was assigned after the last statement that may have changed the identifier, so it
-        /// is current even if `facts.doubted_identifier` is set.
+        /// is current even if `facts` has a doubt about it.
         bool is_placeholder_newer_than_doubt = false;
         /// The service of each remote service binding that a script created, by lowercase name.
         std::map<std::string, std::string> bindings = {};
@@ -353,6 +360,9 @@ private:
     static void add_built_in_services(DatabaseEntry& entry);
     Complaints alter_unknown_route(DatabaseEntry& entry, std::string_view route,
                                    RouteDefinition const& definition, UtcTime now);
+    [[nodiscard]] Route made(std::string_view name, RouteDefinition const& definition,
+                             std::optional<UtcTime> lifetime) const;
+    void remember_placeholder(std::optional<BrokerIdentifier> const& identifier);
     static DatabaseFacts facts_of(DatabaseEntry const& entry);
     static bool has_no_contract(DatabaseEntry const& entry, ServiceName const& service);
     void restore_facts(ServerFacts const& saved);
@@ -387,6 +397,7 @@ private:
     std::map<std::string, std::shared_ptr<Sender>> senders_;
     std::vector<SkippedChange> skipped_changes_;
     std::set<std::string> renewed_;
+    std::set<std::string, std::less<>> placeholders_;  // as text
     Changes attempts_;
     HostDomains route_domains_;
     std::optional<int> assumed_port_;

@@ -17,11 +17,6 @@ bool covers(std::string_view wanted, std::string_view name) {
     return wanted.empty() || ascii::equal_without_case(wanted, name);
 }
 
-Doubt const* find_doubt(ByName<Doubt> const& doubts, std::string_view name) {
-    auto const found = doubts.find(name);
-    return found == doubts.end() ? nullptr : &found->second;
-}
-
 // `blocking` is the value that blocks messages. A fact that is not given blocks nothing, so enabling it makes
 // no difference.
 template <typename T>
@@ -140,7 +135,7 @@ void Server::add_route_effects(DatabaseEntry const& entry, Change const& change,
     bool const adds = change.action == Action::adds;
     if (change.object.empty() && !adds) return entry.routes.for_each(add_existing);
     auto const* route = entry.routes.find(change.object);
-    bool const is_doubted = entry.facts.doubted_routes.contains(ascii::lower(change.object));
+    bool const is_doubted = entry.facts.doubts.has(Object::route, ascii::lower(change.object));
     // ALTER ROUTE can define a route that no file gave.
     bool const may_appear = adds || (!entry.knows_routes && !change.services.empty());
     if (route != nullptr && (!adds || is_doubted))
@@ -156,7 +151,7 @@ void Server::add_service_effects(DatabaseEntry const& entry, Change const& chang
             if (!is_built_in(service)) found.emplace_back(change).object = service.text();
         });
     bool const exists = entry.services.find(change.object) != nullptr;
-    bool const is_doubted = entry.facts.doubted_services.contains(change.object);
+    bool const is_doubted = entry.facts.doubts.has(Object::service, change.object);
     if (exists != creates || (is_doubted && change.aspect == Aspect::service)) found.push_back(change);
 }
 
@@ -224,8 +219,8 @@ Doubt const* Server::doubt_on_object(Change const& change) const {
     if (entry == nullptr) return nullptr;
     switch (change.aspect) {
         case Aspect::database: return entry->doubted_existence ? &*entry->doubted_existence : nullptr;
-        case Aspect::route: return find_doubt(entry->facts.doubted_routes, ascii::lower(change.object));
-        case Aspect::service: return find_doubt(entry->facts.doubted_services, change.object);
+        case Aspect::route: return entry->facts.doubts.find(Object::route, ascii::lower(change.object));
+        case Aspect::service: return entry->facts.doubts.find(Object::service, change.object);
         default: return nullptr;
     }
 }
@@ -236,11 +231,11 @@ bool Server::is_object_in_doubt(Change const& change) const {
     if (entry == nullptr) return false;
     auto const& known = entry->facts;
     if (change.aspect == Aspect::route)
-        return known.doubted_routes.contains(any_name) ||
-               (change.object.empty() && !known.doubted_routes.empty());
+        return known.doubts.has(Object::route) ||
+               (change.object.empty() && !known.doubts.of(Object::route).empty());
     if (change.aspect != Aspect::service || entry->services.find(change.object) != nullptr) return false;
-    return known.doubted_services.contains(any_name) ||
-           (change.object.empty() && !known.doubted_services.empty());
+    return known.doubts.has(Object::service) ||
+           (change.object.empty() && !known.doubts.of(Object::service).empty());
 }
 
 bool Server::conflicts_with(Change const& change) const {
@@ -332,8 +327,8 @@ void Server::doubt_effect(Change const& effect, Doubt const& cause) {
     auto& known = entry->facts;
     switch (effect.aspect) {
         case Aspect::everything:
-            known.doubted_routes.emplace(any_name, cause);
-            known.doubted_services.emplace(any_name, cause);
+            known.doubts.add(Object::route, any_name, cause);
+            known.doubts.add(Object::service, any_name, cause);
             for (auto const aspect :
                  {Aspect::broker, Aspect::online, Aspect::writable, Aspect::multi_user, Aspect::master_key,
                   Aspect::trustworthy, Aspect::owner, Aspect::bindings})
@@ -343,22 +338,22 @@ void Server::doubt_effect(Change const& effect, Doubt const& cause) {
             return;
         case Aspect::database:
             if (!creates_database || was_dropped) entry->doubted_existence = cause;
-            if (was_dropped) known.doubted_routes.emplace(any_name, cause);
+            if (was_dropped) known.doubts.add(Object::route, any_name, cause);
             // Only a new database is known to lack these.
             known.has_master_key.put_in_doubt(cause);
             return known.is_trustworthy.put_in_doubt(cause);
         case Aspect::broker: return known.broker.put_in_doubt(cause);
         case Aspect::identifier:
-            if (!known.doubted_identifier) known.doubted_identifier = cause;
+            known.doubts.add(Object::identifier, any_name, cause);
             entry->is_placeholder_newer_than_doubt = false;
             return;
         case Aspect::bindings: return known.bound_services.put_in_doubt(cause);
         case Aspect::route:
-            known.doubted_routes.emplace(ascii::lower(effect.object), cause);
+            known.doubts.add(Object::route, ascii::lower(effect.object), cause);
             for (auto const& service : effect.services)
                 entry->doubted_services_of[ascii::lower(effect.object)].insert(service);
             return;
-        case Aspect::service: return void(known.doubted_services.emplace(effect.object, cause));
+        case Aspect::service: return known.doubts.add(Object::service, effect.object, cause);
         case Aspect::contracts:
             entry->without_contract.erase(effect.object);
             return known.services[effect.object].contracts.put_in_doubt(cause);
@@ -376,17 +371,17 @@ void Server::doubt_effect(Change const& effect, Doubt const& cause) {
     }
 }
 
-std::vector<Assumption> assumptions_about_doubts(ServerFacts const& facts) {
+std::vector<Doubt> assumptions_about_doubts(ServerFacts const& facts) {
     // A statement that affects several databases is listed once, for the server.
-    std::map<std::tuple<std::string_view, std::uint64_t, std::string_view>, DoubtAbout> statements;
+    std::map<std::tuple<std::string_view, std::uint64_t, std::string>, DoubtAbout> statements;
     for (auto const& one : doubts_in(facts)) {
-        auto const& [place, statement] = *one.doubt;
-        auto& first = statements.try_emplace({place.file, place.line, statement}, one).first->second;
+        auto const& place = one.doubt->place;
+        auto& first =
+            statements.try_emplace({place.file, place.line, summary(*one.doubt)}, one).first->second;
         if (first.database != one.database) first.database = {};
     }
-    std::vector<Assumption> result;
-    for (auto const& [key, one] : statements)
-        result.push_back({Unknown::statement, std::string(one.database), assumption_about(*one.doubt)});
+    std::vector<Doubt> result;
+    for (auto const& [key, one] : statements) result.push_back(one.doubt->in("", std::string(one.database)));
     return result;
 }
 

@@ -38,8 +38,7 @@ std::optional<bool> Server::has_queue(std::string_view database, std::string_vie
     if (entry == nullptr) return std::nullopt;
     auto const& queues = entry->queues;
     // An entry without a name records a statement whose queue is only known at run time.
-    if ((!queues.empty() && queues.begin()->first.first.empty()) ||
-        entry->facts.doubted_services.contains(any_name))
+    if ((!queues.empty() && queues.begin()->first.first.empty()) || entry->facts.doubts.has(Object::service))
         return std::nullopt;
     auto const name = ascii::lower(queue);
     auto result = entry->has_exported_services ? std::nullopt : std::optional(false);
@@ -64,7 +63,7 @@ void Server::index_service(std::string_view database, std::string const& service
         for (auto const& contract : facts.contracts->value) entry.contract_users[contract].insert(service);
     if (!facts.queue) return;
     entry.queue_users[queue_key(facts.queue_schema, facts.queue->value)].insert(service);
-    if (!entry.facts.doubted_services.contains(service))
+    if (!entry.facts.doubts.has(Object::service, service))
         set_queue_existence(entry, facts.queue_schema, facts.queue->value, true);
 }
 
@@ -95,7 +94,7 @@ bool Server::has_any_queue(std::string_view database) const {
 bool Server::knows_queues_and_contracts(std::string_view database) const {
     auto const* entry = databases_.find(database);
     return entry != nullptr && entry->started_empty && !entry->has_exported_services &&
-           !entry->facts.doubted_services.contains(any_name);
+           !entry->facts.doubts.has(Object::service);
 }
 
 void Server::create_contract(std::string_view database, std::string_view contract) {
@@ -205,7 +204,7 @@ DatabaseFacts Server::facts_of(DatabaseEntry const& entry) {
     }
     for (auto const& [route, services] : entry.doubted_services_of)
         for (auto const& service : services)
-            result.doubted_routing.emplace(service, result.doubted_routes.at(route));
+            result.doubts.add(Object::routing, service, entry.facts.doubts.of(Object::route).at(route));
     return result;
 }
 
@@ -228,10 +227,11 @@ void Server::restore_facts(ServerFacts const& saved) {
         entry->facts = std::move(known);
         if (entry->facts.bound_services) set_bindings(database, *entry->facts.bound_services);
         for (auto const& service : entry->facts.services) index_service(database, service.first);
-        for (auto const& [service, place] : entry->facts.torn_down_services)
-            skipped_changes_.push_back({{Aspect::service, Action::removes, database, service}, place});
-        for (auto const& one : entry->facts.torn_down_routing)
-            skipped_changes_.push_back({{Aspect::everything, Action::alters, database}, one.second});
+        auto const& doubts = entry->facts.doubts;
+        for (auto const& [service, doubt] : doubts.of(Object::service, DoubtReason::teardown_before_question))
+            skipped_changes_.push_back({{Aspect::service, Action::removes, database, service}, doubt.place});
+        for (auto const& one : doubts.of(Object::routing, DoubtReason::teardown_before_question))
+            skipped_changes_.push_back({{Aspect::everything, Action::alters, database}, one.second.place});
     }
 }
 

@@ -478,7 +478,7 @@ TEST(Server, ADroppedEndpointIsGone) {
 Texts assumptions(Server const& server) {
     Texts result;
     for (auto const& one : server.background().assumptions)
-        result.push_back(fmt::format("{} {}: {}", id(one.unknown), one.database, one.sentence));
+        result.push_back(fmt::format("{} {}: {}", assumption_id(one), one.database, assumption_text(one)));
     return result;
 }
 

@@ -69,24 +69,14 @@ std::vector<std::string> Servers::take_used() {
 }
 
 BrokerIdentifier Servers::stand_in() {
-    while (!reserve_stand_in(stand_in_identifier(stand_ins_))) ++stand_ins_;
+    while (!reserve(stand_in_identifier(stand_ins_).text())) ++stand_ins_;
     return stand_in_identifier(stand_ins_);
 }
 
-bool Servers::reserve_stand_in(BrokerIdentifier const& identifier) {
-    return reserved_stand_ins_.emplace(identifier, true).second;
-}
+bool Servers::reserve(std::string_view guid) { return reserved_.insert(ascii::lower(guid)).second; }
 
 void Servers::reserve_literals(std::string_view text) {
-    constexpr std::size_t guid_length = 36;
-    for (auto at = text.find(stand_in_prefix); at != std::string_view::npos;
-         at = text.find(stand_in_prefix, at + 1))
-        reserved_stand_ins_.emplace(std::string(text.substr(at, guid_length)), false);
-}
-
-bool Servers::is_placeholder(BrokerIdentifier const& identifier) const {
-    auto const found = reserved_stand_ins_.find(identifier);
-    return found != reserved_stand_ins_.end() && found->second;
+    for (auto const one : stand_in_candidates(text)) reserve(one);
 }
 
 }  // namespace ssbroute::formats

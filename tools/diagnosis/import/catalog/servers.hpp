@@ -65,11 +65,11 @@ public:
     /// An identifier for a database whose own is not known, where a message has to carry it. No two are the
     /// same: 00000000-0000-0000-0000-000000000001 and so on.
     BrokerIdentifier stand_in();
-    /// Keeps `stand_in` from returning an identifier that a saved import uses. Returns false if it is taken.
-    bool reserve_stand_in(BrokerIdentifier const& identifier);
-    /// Registers the values in the input's own text that look like stand-ins, so that none is used as one.
+    /// T-SQL and JSON handle a placeholder as text, so it must not be spelled like any other identifier. This
+    /// keeps `stand_in` from using a spelling, and returns false if it is taken.
+    bool reserve(std::string_view guid);
+    /// The same for each such spelling in a text.
     void reserve_literals(std::string_view text);
-    [[nodiscard]] bool is_placeholder(BrokerIdentifier const& identifier) const;
 
     /// Numbers the scripts in the order in which they run.
     std::size_t start_script() { return ++scripts_; }
@@ -83,7 +83,7 @@ private:
     std::set<std::string> broker_files_;
     std::set<std::size_t> used_;
     unsigned stand_ins_ = 1;
-    std::map<BrokerIdentifier, bool> reserved_stand_ins_;  // and whether each is a placeholder
+    std::set<std::string> reserved_;
     std::size_t scripts_ = 0;
 };
 

@@ -194,7 +194,7 @@ private:
     void write_endpoint(EndpointFacts const& row) {
         if (!row.exists || (is_partial_ && !row.exists->value)) return;
         auto& facts = server_.facts().endpoint;
-        if (!row.exists->value) return server_.drop_endpoint(row.exists->place);
+        if (!row.exists->value) return server_.clear_endpoint(row.exists->place);
         server_.set_endpoint(known_value(row.port), known_value(row.forwarding));
         facts.exists = row.exists;
         update(facts.name, row.name);
@@ -288,7 +288,8 @@ private:
         server_.set_routes(rows.database, std::move(routes));
         server_.facts(rows.database).routes = std::move(places);
         server_.facts(rows.database).lacks_lifetimes = rows_.lacks_lifetimes && may_expire;
-        if (may_be_filtered) server_.doubt(default_route, {rows.place, std::string(missing_default_route)});
+        if (may_be_filtered)
+            server_.doubt(default_route, {rows.place, "", DoubtReason::default_route_filtered});
     }
 
     template <typename Element>

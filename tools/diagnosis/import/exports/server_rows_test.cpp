@@ -84,7 +84,7 @@ TEST_F(ExportedFacts, AreIncompleteForALimitedLogin) {
     EXPECT_FALSE(background.facts.databases.at("D").bound_services);
     EXPECT_TRUE(server_.has_route("msdb", "AutoCreatedLocal"));
     EXPECT_FALSE(server_.knows_routes("D"));
-    EXPECT_THAT(background.assumptions, Contains(Field(&Assumption::unknown, Unknown::services)));
+    EXPECT_THAT(background.assumptions, Contains(Field(&Doubt::reason, DoubtReason::services_assumed)));
 }
 
 TEST_F(ExportedFacts, AreUnknownForAnUnreadableDatabase) {
@@ -92,8 +92,8 @@ TEST_F(ExportedFacts, AreUnknownForAnUnreadableDatabase) {
         load_whole("true", R"(,{"name":"U","is_broker_enabled":0,"read_error":"OFFLINE"})");
     EXPECT_TRUE(background.facts.databases.at("U").is_unreadable);
     EXPECT_FALSE(background.facts.databases.at("U").broker);
-    EXPECT_THAT(background.assumptions, ElementsAre(Field(&Assumption::database, "U"),
-                                                    Field(&Assumption::unknown, Unknown::services)));
+    EXPECT_THAT(background.assumptions, ElementsAre(Field(&Doubt::database, "U"),
+                                                    Field(&Doubt::reason, DoubtReason::services_assumed)));
     EXPECT_THAT(export_.reported, ElementsAre(Field(&Reported::message, HasSubstr("OFFLINE"))));
 }
 

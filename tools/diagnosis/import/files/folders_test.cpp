@@ -367,8 +367,8 @@ std::string service(std::string const& name, std::string const& contract = "C") 
 std::vector<std::string> doubted(Import const& result) {
     auto const& facts = result.instances.front().background.facts.databases.at("Fleet");
     std::vector<std::string> names;
-    for (auto const* doubts : {&facts.doubted_services, &facts.doubted_routes})
-        for (auto const& one : *doubts) names.push_back(one.first);
+    for (auto const object : {Object::service, Object::route})
+        for (auto const& one : facts.doubts.of(object)) names.push_back(one.first);
     return names;
 }
 

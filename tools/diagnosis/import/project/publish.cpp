@@ -60,7 +60,7 @@ private:
         else if (option.doubt() != nullptr)
             facts.broker.put_in_doubt(*option.doubt());
         else if (server_.broker(database_) == Broker::enabled)
-            facts.broker.put_in_doubt({{project_.file, 1}, std::string(missing_broker_option)});
+            facts.broker.put_in_doubt({{project_.file, 1}, "", DoubtReason::missing_broker_option});
         if (project_.is_trustworthy != Fact<bool>()) facts.is_trustworthy = project_.is_trustworthy;
     }
 

@@ -56,14 +56,14 @@ public:
     // Replaces the assumptions of a saved import, whose facts may have grown.
     void list_assumptions(ImportedInstance& one) const {
         auto& assumptions = one.background.assumptions;
-        std::erase_if(assumptions, [](Assumption const& any) { return any.unknown == Unknown::host_name; });
+        std::erase_if(assumptions, [](Doubt const& any) {
+            return any.reason == DoubtReason::names_merged || any.reason == DoubtReason::names_kept_apart;
+        });
         auto const name = shown_name(one.name);
         for (auto const& merged : one.background.facts.merged_names)
-            assumptions.push_back(
-                {Unknown::host_name, "", fmt::format("{} is another name for {}", merged.first, name)});
+            assumptions.push_back(doubt_about(DoubtReason::names_merged, {merged.first, name}));
         for (auto const& other : one.background.facts.namesakes)
-            assumptions.push_back(
-                {Unknown::host_name, "", fmt::format("the files for {} are not meant for {}", other, name)});
+            assumptions.push_back(doubt_about(DoubtReason::names_kept_apart, {other, name}));
     }
 
 private:

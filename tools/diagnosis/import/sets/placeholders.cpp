@@ -4,18 +4,20 @@
 #include <set>
 #include <string>
 
+#include "diagnosis/import/migration.hpp"
 #include "model/stand_in.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
-// A placeholder can be in a database, or remain only in a route or a message.
-void find_placeholders(Json& json, std::map<BrokerIdentifier, std::vector<Json*>>& found) {
+using Spellings = std::map<std::string, std::vector<Json*>>;
+
+// The strings that are spelled like placeholders. One can remain in only a route or a message.
+void find_spellings(Json& json, Spellings& found) {
     if (json.is_structured())
-        for (auto& child : json) find_placeholders(child, found);
+        for (auto& child : json) find_spellings(child, found);
     else if (json.is_string() && has_stand_in_identifier(json.get_ref<std::string const&>()))
-        if (auto const guid = BrokerIdentifier::from_guid(json.get<std::string>()))
-            found[*guid].push_back(&json);
+        found[json.get<std::string>()].push_back(&json);
 }
 
 void reserve_exported(ServerRows const& rows, Servers& servers) {
@@ -32,7 +34,7 @@ void reserve_exported(ServerRows const& rows, Servers& servers) {
 }  // namespace
 
 void reserve_placeholders(std::vector<InputGroup>& groups, Servers& servers) {
-    std::vector<std::pair<BrokerIdentifier, std::vector<Json*>>> saved;
+    std::vector<Spellings::value_type> saved;
     for (auto& group : groups)
         for (auto& input : group.inputs) {
             if (auto const* script = std::get_if<ScriptText>(&input.content))
@@ -41,16 +43,24 @@ void reserve_placeholders(std::vector<InputGroup>& groups, Servers& servers) {
                 for (auto const& rows : exported->servers) reserve_exported(rows, servers);
             auto* json = std::get_if<Json>(&input.content);
             if (json == nullptr) continue;
-            std::map<BrokerIdentifier, std::vector<Json*>> found;
-            find_placeholders(*json, found);
-            if (json->contains("instances"))
-                saved.insert(saved.end(), found.begin(), found.end());
-            else
-                for (auto const& one : found) servers.reserve_literals(one.first.text());
+            Spellings found;
+            find_spellings(*json, found);
+            if (found.empty()) continue;
+            auto const placeholders = saved_placeholders(*json);
+            // An earlier release has no list, and it cannot be restored after renumbering.
+            if (!placeholders.empty()) {
+                (*json)["placeholders"] = placeholders;
+                find_spellings(*json, found = {});
+            }
+            for (auto const& one : found)
+                if (placeholders.contains(one.first))
+                    saved.push_back(one);
+                else
+                    servers.reserve_literals(one.first);
         }
     std::vector<std::vector<Json*>> taken;
     for (auto const& [placeholder, uses] : saved)
-        if (!servers.reserve_stand_in(placeholder)) taken.push_back(uses);
+        if (!servers.reserve(placeholder)) taken.push_back(uses);
     for (auto const& uses : taken) {
         auto const placeholder = servers.stand_in();
         for (auto* use : uses) *use = placeholder.text();
@@ -64,7 +74,7 @@ void PlaceholderReveal::reveal(ServerRows const& rows, std::map<BrokerIdentifier
     for (auto const& row : rows.databases) {
         auto const placeholder = server.identifier(row.name);
         auto const& real = row.service_broker_guid;
-        if (!real || !placeholder || !servers.is_placeholder(*placeholder)) continue;
+        if (!real || !placeholder || !placeholder->is_placeholder()) continue;
         if (auto const doubt = server.doubt_on_placeholder(row.name)) doubts.emplace(*real, *doubt);
         if (changed.contains(*real)) doubts.emplace(*real, changed.at(*real));
         revealed.emplace(*placeholder, *real);

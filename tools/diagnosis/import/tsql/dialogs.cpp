@@ -24,7 +24,7 @@ BrokerIdentifier identifier_of(Servers& servers, Server& server, std::string con
 void Dialogs::add(BeginDialog const& statement, Context context) {
     auto const from = context.evaluation.value(statement.from_service);
     DialogFacts dialog{.source = MessageSource::dialog, .is_encrypted = statement.is_encrypted};
-    if (statement.is_timer_only) dialog.doubt = Doubt{context.place, std::string(timer_without_send)};
+    if (statement.is_timer_only) dialog.doubt = Doubt{context.place, "", DoubtReason::timer_without_send};
     auto const contract = statement.contract ? context.evaluation.value(*statement.contract)
                                              : Value{Value::Kind::text, "DEFAULT"};
     if (contract.kind == Value::Kind::text) dialog.contract = spelled_contract(contract.text);
@@ -80,7 +80,7 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
     if (is_current)
         identifier = identifier_of(servers_, server, context.database, context.place, remarks_);
     else if (broker.kind != Value::Kind::null)
-        identifier = BrokerIdentifier(broker.text);
+        identifier = server.identifier_from(broker.text);
     if (ascii::equal_without_case(origin, "master")) server.show_master();
 
     if (context.sender && dialog.source == MessageSource::dialog)
@@ -95,7 +95,8 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
         messages_.size());
     Message const message{origin, SentBy::initiator, ServiceName(service.text), std::move(identifier)};
     bool const lacks_service =
-        sender && server.has_database(origin) && server.facts(origin).dropped_services.contains(*sender);
+        sender && server.has_database(origin) &&
+        server.facts(origin).doubts.has(Object::service, *sender, DoubtReason::service_dropped);
     if (is_new) messages_.push_back({server.name(), message, context.place, std::move(from_service), dialog});
     auto& senders = messages_[position->second].senders;
     if (senders.empty() || senders.back().definition != context.sender ||

@@ -219,7 +219,7 @@ Value cell_of_database(Server& server, std::string const& database, std::string_
         return option(Aspect::trustworthy, fact.has_value(), is_known_to_be(fact, true));
     if (auto const& fact = facts.is_read_only; column == "is_read_only")
         return option(Aspect::writable, fact.has_value(), is_known_to_be(fact, true), Action::removes);
-    if (column == "service_broker_guid" && !facts.doubted_identifier) {
+    if (column == "service_broker_guid" && !facts.doubts.has(Object::identifier)) {
         auto const identifier = server.identifier(database);
         return identifier ? text_value(identifier->text()) : Value{};
     }

@@ -140,15 +140,19 @@ void FactRecorder::record(Setting const& statement) {
 
 void FactRecorder::record(DropRoute const& statement) {
     auto const* route = server_.route(database_, statement.route.text);
-    if (route != nullptr && route->remote_service_name)
-        server_.facts(database_).dropped_routing[route->remote_service_name->text()] = place_;
+    if (route != nullptr && route->remote_service_name) {
+        auto const& service = route->remote_service_name->text();
+        server_.facts(database_).doubts.add(Object::routing, service,
+                                            {place_, service, DoubtReason::route_dropped});
+    }
 }
 
 void FactRecorder::record(DropService const& statement) {
     auto const& name = statement.service.text;
     if (server_.has_service(database_, name) ||
         server_.doubt_on_object({Aspect::service, Action::removes, database_, name}) != nullptr)
-        server_.facts(database_).dropped_services[name] = place_;
+        server_.facts(database_).doubts.add(Object::service, name,
+                                            {place_, name, DoubtReason::service_dropped});
 }
 
 }  // namespace ssbroute::formats

@@ -536,7 +536,7 @@ void Interpreter::operator()(CreateEventNotification const& one) {
                           one.scope == CreateEventNotification::Scope::server};
     // Unlike a procedure, a notification has no ALTER that replaces it, so the earlier one may remain.
     if (auto& earlier = sender_named(name); earlier && !earlier->removed_at && paths_.doubt() == nullptr)
-        std::exchange(earlier, nullptr)->doubt = Doubt{place(), std::string(notification_created_again)};
+        std::exchange(earlier, nullptr)->doubt = Doubt{place(), "", DoubtReason::notification_repeated};
     add_dialog(one, define_sender(name));
 }
 
@@ -587,7 +587,10 @@ void Interpreter::operator()(Module const& one) {
     if (one.procedure && mentions_broker_)
         for (auto const& service : services_created_by(*one.procedure))
             if (session_.server().has_database(scope().database))
-                session_.server().facts(scope().database).procedure_services[service] = place();
+                session_.server()
+                    .facts(scope().database)
+                    .doubts.add(Object::service, service,
+                                {place(), service, DoubtReason::procedure_not_called});
     run_split_off(one);
 }
 

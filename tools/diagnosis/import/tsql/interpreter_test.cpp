@@ -717,7 +717,7 @@ Texts doubts(std::string const& script) {
     Ran ran("USE Sales\n" + script);
     Texts result;
     for (auto const& one : ran.server().background().assumptions)
-        if (one.unknown == Unknown::statement) result.push_back(one.database + ": " + one.sentence);
+        if (one.is_about_statement()) result.push_back(one.database + ": " + assumption_text(one));
     return result;
 }
 

@@ -33,7 +33,7 @@ std::optional<std::vector<std::string>> defined_options(Statement const& stateme
 
 // A default route that an export may have filtered out has this definition too, if it exists.
 bool recreates_default_route(Statement const& statement, Doubt const& earlier) {
-    return earlier.statement == missing_default_route &&
+    return earlier.reason == DoubtReason::default_route_filtered &&
            defined_options(statement) == std::vector<std::string>{"", "", "LOCAL", "", ""};
 }
 
@@ -133,13 +133,13 @@ Complaints Session::remaining_references(Statement const& statement) {
         setting != nullptr && setting->database ? setting->database->text : scope().database;
     if (!server().has_database(database)) return {};
     auto const& facts = server().facts(database);
-    if (facts.doubted_services.contains(any_name)) return {};
+    if (facts.doubts.has(Object::service)) return {};
     auto const& users = contract != nullptr
                             ? server().services_with_contract(database, contract->contract)
                             : server().services_on_queue(database, queue->queue.schema, queue->queue.name);
     work_.take(users.size());
     for (auto const& name : users) {
-        if (facts.doubted_services.contains(name)) continue;
+        if (facts.doubts.has(Object::service, name)) continue;
         return {{servers_.strictness() == Strictness::lenient ? Severity::warning : Severity::error,
                  fmt::format("message 3716: {} {} cannot be dropped, because service {} uses it; drop or "
                              "alter the service first",
@@ -175,7 +175,9 @@ Session::Result Session::apply(Statement const& statement) {
 
     Result result{missing_references(statement)};
     if (has_error(result.complaints)) {
-        catalog.facts(scope().database).dropped_services[changes.front().object] = statement.place;
+        auto const& service = changes.front().object;
+        catalog.facts(scope().database)
+            .doubts.add(Object::service, service, {statement.place, service, DoubtReason::service_dropped});
         return result;
     }
     for (auto& complaint : remaining_references(statement)) result.complaints.push_back(std::move(complaint));
@@ -228,7 +230,7 @@ void Session::doubt_named_databases(Change const& change, Place const& place) {
     if (change.database != unnamed_database) return;
     for (auto& complaint : require_database(server(), change.database))
         remarks_.add({place, complaint.severity, std::move(complaint.message)});
-    work_.take(server().doubt_in_named_databases(change, {place, std::string(missing_use)}));
+    work_.take(server().doubt_in_named_databases(change, {place, "", DoubtReason::missing_use}));
 }
 
 void Session::record_attempt(Change change) {
@@ -263,7 +265,7 @@ void Session::doubt(Changes changes, Doubt const& cause, bool on_all_servers) {
     ++doubted_;
     remarks_.add(
         {cause.place, Severity::note,
-         fmt::format("not evaluated: {}; the facts that it can change are in doubt", cause.statement)});
+         fmt::format("not evaluated: {}; the facts that it can change are in doubt", summary(cause))});
     for (auto const& change : changes) {
         if (start_.precedes_export) server().add_attempt(change);
         doubt_named_databases(change, cause.place);
@@ -281,7 +283,7 @@ void Session::doubt_journal(std::size_t first, Doubt const& cause) {
     for (auto const& sender : std::exchange(removed_senders_, {})) *sender = {.doubt = cause};
     if (first >= journal_.size()) return;
     remarks_.add({cause.place, Severity::note,
-                  fmt::format("not evaluated: {}; the facts that it changed are in doubt", cause.statement)});
+                  fmt::format("not evaluated: {}; the facts that it changed are in doubt", summary(cause))});
     work_.take(journal_.size() - first);
     auto& catalog = server();
     for (auto i = first; i < journal_.size(); ++i) catalog.doubt_effect(journal_[i], cause);

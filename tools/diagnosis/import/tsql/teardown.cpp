@@ -122,7 +122,7 @@ void doubt_skipped_changes(Server& server, Message const& message, std::optional
                 : change.aspect >= Aspect::endpoint || is_system_database(change.database) ||
                       ascii::equal_without_case(change.database, *message.origin_database) ||
                       server.has_service(change.database, target.text());
-        if (is_needed) server.doubt(change, {one.place, std::string(skipped_teardown)});
+        if (is_needed) server.doubt(change, {one.place, "", DoubtReason::skipped_teardown});
         return is_needed;
     });
 }
@@ -133,11 +133,11 @@ void record_skipped_changes(Server& server) {
         for (auto const& effect : server.effects(change)) {
             // A message that needs the endpoint, or its acknowledgement, uses the routes of msdb.
             auto& facts = server.facts(effect.aspect >= Aspect::endpoint ? "msdb" : effect.database);
-            if (effect.aspect == Aspect::service)
-                facts.torn_down_services.emplace(effect.object, place);
-            else
-                facts.torn_down_routing.emplace(effect.services.empty() ? catch_all : effect.services.back(),
-                                                place);
+            bool const is_service = effect.aspect == Aspect::service;
+            std::string name(effect.services.empty() ? catch_all : effect.services.back());
+            if (is_service) name = effect.object;
+            facts.doubts.add(is_service ? Object::service : Object::routing, name,
+                             {place, name, DoubtReason::teardown_before_question});
         }
     }
 }

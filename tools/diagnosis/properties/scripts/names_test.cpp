@@ -84,7 +84,7 @@ struct Result {
         auto const& answer = found.answers.at(0);
         verdict = answer.verdict;
         for (auto const& hop : answer.path) path.push_back(hop.server);
-        for (auto const& one : answer.assumptions) assumptions.insert(one.sentence);
+        for (auto const& one : answer.assumptions) assumptions.insert(assumption_text(one));
         for (auto const& plan : {found.plan, diagnosis::lint(estate).plan})
             for (auto const& step : plan.steps)
                 if (auto const* route = std::get_if<sql::CreateRoute>(&step.fix.change))

@@ -135,10 +135,10 @@ TEST(Previews, DoNotDependOnTheOrderOfNamedServers) {
     }
 }
 
-std::string preview_sentences(std::vector<diagnosis::Assumed> const& assumptions) {
+std::string preview_sentences(std::vector<Doubt> const& assumptions) {
     std::string text;
     for (auto const& one : assumptions)
-        if (one.id == "script-not-run") text += one.server + ": " + one.sentence;
+        if (assumption_id(one) == "script-not-run") text += one.server + ": " + assumption_text(one);
     return text;
 }
 

@@ -58,7 +58,8 @@ TEST(SavedPlaceholder, KeepsItsNumberAndIsReservedWhereverItAppears) {
     auto const import =
         formats::import({{"kiosk", {script}}, {"shop", {scenario}}}, {.now = script_time()}).value();
     EXPECT_EQ(import.messages.at(0).message.to_broker_instance, stand_in_identifier(4));
-    EXPECT_EQ(import.messages.at(1).message.to_broker_instance, stand_in_identifier(3));
+    EXPECT_EQ(import.messages.at(1).message.to_broker_instance,
+              BrokerIdentifier(stand_in_identifier(3).text()));
     EXPECT_EQ(import_of({script}).messages.at(0).message.to_broker_instance, stand_in_identifier(1));
 }
 

@@ -1,4 +1,4 @@
-#include "diagnosis/fixes/unblocked_conversations.hpp"
+#include "diagnosis/planner/unblocked_conversations.hpp"
 
 #include <algorithm>
 #include <cstddef>
@@ -6,12 +6,11 @@
 #include <set>
 #include <utility>
 
+#include "diagnosis/assessment/assessment.hpp"
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/fixes/harm.hpp"
 #include "diagnosis/fixes/link_rule.hpp"
-#include "diagnosis/walk/doubts.hpp"
-#include "diagnosis/walk/gaps.hpp"
-#include "diagnosis/walk/omitted_input.hpp"
+#include "diagnosis/walk/assumptions.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -43,14 +42,9 @@ bool gets_further(RoundTrip const& was, RoundTrip const& is) {
 
 std::optional<Objection> confirm_trip(Estate const& given, Estate const& fixed,
                                       Conversation const& conversation, RoundTrip const& trip) {
-    if (auto const doubt = doubt_on(fixed, conversation, trip))
-        return Objection{Condition::verifiable, fmt::format("This depends on {}.", describe(*doubt))};
-    for (auto const& walk : trip.walks)
-        for (auto const& hop : walk.hops) {
-            auto const gap =
-                hop.ending == Ending::undecided ? hop.gap : namesake_gap(fixed.server(hop.server));
-            if (gap) return Objection{Condition::verifiable, gap->sentence};
-        }
+    auto const assessment = assess(fixed, conversation, trip, first_message_checks);
+    for (auto const least : {Effect::uncertain, Effect::unverifiable})
+        if (auto const* doubt = assessment.doubt(least)) return objection_for(*doubt);
     return check_links(given, conversation, trip, Requirement::established_link);
 }
 

@@ -1,6 +1,7 @@
-// Servers and views that were not given, and that would change the outcome of a hop if they were.
+// The defaults for missing input that the outcome of a hop depends on. They are only listed.
 #pragma once
 
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -24,7 +25,12 @@ Site const* possible_receiver(Estate const& estate, Walk const& walk, Hop const&
 /// Whether the hop's address has the host of a given server, and a port that another instance could use.
 bool may_reach_other_instance(Hop const& hop);
 
+Doubt assumed_name(Server const& server, std::string const& host);
+
+/// The assumptions behind the hop's decision and connection, which also apply to the hops after it.
+std::vector<Doubt> assumptions_of(Estate const& estate, Hop const& hop);
+
 /// The assumptions about missing servers and views that the outcome of the hop depends on.
-std::vector<Assumed> assumptions_about_omitted_input(Estate const& estate, Walk const& walk, Hop const& hop);
+std::vector<Doubt> assumptions_about_omitted_input(Estate const& estate, Walk const& walk, Hop const& hop);
 
 }  // namespace ssbroute::diagnosis

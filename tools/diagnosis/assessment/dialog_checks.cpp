@@ -1,22 +1,21 @@
-#include "diagnosis/checks/dialog_checks.hpp"
+#include "diagnosis/assessment/dialog_checks.hpp"
 
+#include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <functional>
 #include <set>
 #include <utility>
 
 #include "diagnosis/backlog.hpp"
 #include "diagnosis/causes/cause.hpp"
-#include "diagnosis/checks/failover_checks.hpp"
+#include "diagnosis/estate/doubt_advice.hpp"
 #include "diagnosis/estate/sending_service.hpp"
 #include "diagnosis/fixes/change_check.hpp"
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
-#include "diagnosis/status/waiting.hpp"
 #include "diagnosis/topics.hpp"
-#include "diagnosis/walk/cannot_tell.hpp"
-#include "diagnosis/walk/doubts.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "model/ascii.hpp"
 
@@ -196,23 +195,35 @@ BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OF
     },
 };
 
-constexpr auto affects_later_messages =
-    "This affects a dialog's later messages, which carry the target's broker identifier.";
-
-std::set<Site> receiving_databases(RoundTrip const& trip) {
-    std::set<Site> targets;
-    for (auto const& hop : trip.outward().hops)
-        if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
-    return targets;
+Diagnostic problem_at(Estate const& estate, Kind kind, Site const& site, Place place, std::string message) {
+    auto const& server = estate.server(site.server).name;
+    return {.kind = kind,
+            .severity = entry(kind).severity,
+            .server = server,
+            .database = site.database,
+            .message = std::move(message),
+            .place = std::move(place),
+            .fix_server = server};
 }
 
-class DialogCheck {
+std::set<Site> databases_on_path(RoundTrip const& trip) {
+    std::set<Site> sites;
+    for (auto const& walk : trip.walks)
+        for (auto const& hop : walk.hops) {
+            if (!hop.decision.lookup.table.empty()) sites.insert({hop.server, hop.decision.lookup.table});
+            if (hop.ending == Ending::delivered) sites.insert({hop.server, hop.database});
+        }
+    return sites;
+}
+
+class SettingsCheck {
 public:
-    DialogCheck(Estate const& estate, Conversation const& conversation, RoundTrip const& trip)
-        : estate_(estate),
-          conversation_(conversation),
-          trip_(trip),
-          service_(conversation.message.to_service_name) {}
+    explicit SettingsCheck(CheckedDialog const& dialog)
+        : estate_(dialog.estate),
+          conversation_(dialog.conversation),
+          trip_(dialog.trip),
+          facts_(dialog.facts),
+          service_(conversation_.message.to_service_name) {}
 
     std::vector<Diagnostic> run() && {
         auto const& origin = conversation_.message.origin_database;
@@ -230,81 +241,29 @@ public:
             if (origin && target != Site{conversation_.server, *origin})
                 check_pair({conversation_.server, *origin}, target);
         }
-        for (auto const& site : databases_on_path()) check_availability(site);
         for (auto const& walk : trip_.walks)
             for (auto const& hop : walk.hops)
-                if (hop.link && hop.link->replica_on_other_port)
-                    found_.push_back(replica_on_other_port(estate_.server(*hop.link->replica_on_other_port),
-                                                           estate_.server(hop.link->to->server)));
-        // If the path is in doubt, the message may never reach the database at fault.
-        if (doubt_on_path(trip_))
-            for (auto& one : found_)
-                if (one.severity == Severity::error) one.severity = Severity::warning;
-        if (auto const& doubt = conversation_.dialog.doubt) lower_to_notes(gap_of(estate_, *doubt));
+                if (hop.link && hop.link->replica_on_other_port) report_replica_port(*hop.link);
         return std::move(found_);
     }
 
 private:
-    // BEGIN DIALOG needs its sending service even if no message follows.
-    void lower_to_notes(Gap const& gap) {
-        for (auto& one : found_) {
-            if (one.kind == Kind::sending_service_missing || one.kind == Kind::sending_service_misspelled)
-                continue;
-            one.severity = Severity::note;
-            one.fix.reset();
-            one.notes.push_back(gap.sentence);
-            one.advice = gap.advice;
-        }
-    }
-
     Diagnostic& report(Kind kind, Site const& site, Place place, std::string message,
                        std::optional<sql::Fix> fix) {
-        auto const& server = estate_.server(site.server).name;
-        Diagnostic one{kind, entry(kind).severity, server, site.database,
-                       {},   std::move(message),   {},     std::move(place)};
+        auto& one =
+            found_.emplace_back(problem_at(estate_, kind, site, std::move(place), std::move(message)));
         one.fix = std::move(fix);
-        one.fix_server = server;
-        return found_.emplace_back(std::move(one));
+        return one;
     }
 
-    [[nodiscard]] DatabaseFacts const& facts_of(Site const& site) const {
-        return estate_.server(site.server).facts(site.database);
+    void report_replica_port(Link const& link) {
+        found_.push_back(replica_on_other_port(estate_.server(*link.replica_on_other_port),
+                                               estate_.server(link.to->server)));
     }
 
-    [[nodiscard]] std::set<Site> databases_on_path() const {
-        std::set<Site> sites;
-        for (auto const& walk : trip_.walks)
-            for (auto const& hop : walk.hops) {
-                if (!hop.decision.lookup.table.empty()) sites.insert({hop.server, hop.decision.lookup.table});
-                if (hop.ending == Ending::delivered) sites.insert({hop.server, hop.database});
-            }
-        return sites;
-    }
-
-    // See messages 9788, 9790, 28012 and 28075. These modes are usually deliberate, so there is no fix.
-    void check_availability(Site const& site) {
-        if (estate_.server(site.server).is_standby(site.database)) return;
-        if (auto found = use_of_master(estate_.server(site.server), estate_.database(site))) {
-            found->possible_faults = {{Kind::broker_disabled, found->server, found->database}};
-            found_.push_back(std::move(*found));
-        }
-        auto const check = [&](Fact<bool> const& restriction, std::string_view state,
-                               std::string_view option) {
-            if (!is_known_to_be(restriction, true)) return;
-            report(Kind::database_unavailable, site, restriction->place,
-                   fmt::format("Database {} is {}, so its broker is not running.", site.database, state),
-                   std::nullopt)
-                .advice = fmt::format("Find out why before you set the database to {}.", option);
-        };
-        auto const& facts = facts_of(site);
-        check(facts.is_offline, "not online", "ONLINE");
-        check(facts.is_read_only, "read-only", "READ_WRITE");
-        check(facts.is_single_user, "in single-user mode", "MULTI_USER");
-    }
-
-    [[nodiscard]] bool has_binding() const {
-        auto const& bound =
-            facts_of({conversation_.server, *conversation_.message.origin_database}).bound_services;
+    bool has_binding() {
+        auto const& bound = facts_.read({conversation_.server, *conversation_.message.origin_database},
+                                        &DatabaseFacts::bound_services);
         return bound && is_one_of(service_.text(), bound->value);
     }
 
@@ -316,23 +275,25 @@ private:
 
     void check_sending_service(Site const& sender) {
         auto const& server = estate_.server(sender.server);
-        auto const& facts = facts_of(sender);
         auto const& service = *conversation_.from_service;
+        bool const is_doubted =
+            facts_.read(sender, Object::service, service.text()) ||
+            (sender_assumption(estate_, conversation_) && facts_.read(sender, Object::service));
         bool const is_missing = lacks_sender(estate_, conversation_);
-        auto const add = [&](Kind kind, Place const& place, std::string message, std::string_view advice) {
+        auto const add = [&](Kind kind, Place const& place, std::string message, std::string_view remedy) {
             auto& one = report(kind, sender, place, std::move(message), std::nullopt);
-            one.advice = advice;
+            one.advice = remedy;
             if (is_missing) one.severity = Severity::error;
         };
-        if (auto const dropped = facts.dropped_services.find(service.text());
-            is_missing && dropped != facts.dropped_services.end())
+        if (auto const* drop =
+                server.facts(sender.database)
+                    .doubts.find(Object::service, service.text(), DoubtReason::service_dropped);
+            is_missing && drop != nullptr)
             return add(
-                Kind::sending_service_missing, dropped->second,
+                Kind::sending_service_missing, drop->place,
                 fmt::format("The sending service '{}' is rejected or dropped at {}, so BEGIN DIALOG fails.",
-                            service.text(), file_and_line(dropped->second)),
-                cleanup_advice(estate_, dropped->second));
-        bool const is_doubted =
-            facts.doubted_services.contains(service.text()) || facts.doubted_services.contains(any_name);
+                            service.text(), file_and_line(drop->place)),
+                advice(estate_, *drop));
         for (auto const& site : other_sites_of_sender(estate_, conversation_))
             if (is_missing || (!is_doubted && is_system_database(site.database)))
                 return add(
@@ -340,18 +301,19 @@ private:
                     fmt::format("The sending service '{}' is in database {}, but the dialog begins in {}.",
                                 service.text(), site.database, sender.database),
                     "A USE may be missing before CREATE SERVICE or BEGIN DIALOG.");
-        auto const remedy = entry(Kind::sending_service_misspelled).remedy;
+        auto const usual_remedy = entry(Kind::sending_service_misspelled).remedy;
         if (auto const likely = likely_sender(estate_, conversation_))
             return add(
                 Kind::sending_service_misspelled, conversation_.place,
                 fmt::format("The input does not define the sending service '{}', but database {} has '{}'.",
                             service.text(), sender.database, *likely),
-                remedy);
+                usual_remedy);
+        auto const* procedure = is_missing ? uncalled_procedure(server, service) : nullptr;
         if (is_missing)
             add(Kind::sending_service_missing, conversation_.place,
                 fmt::format("Database {} has no service '{}', so BEGIN DIALOG fails.", sender.database,
                             service.text()),
-                procedure_note(server, service).value_or(std::string(remedy)));
+                procedure != nullptr ? sentence(*procedure) : std::string(usual_remedy));
     }
 
     void check_sender(Site const& sender, bool is_remote) {
@@ -364,7 +326,7 @@ private:
 
     // This is only a warning, because the broker configuration service can create the binding on demand.
     void check_binding(Site const& sender) {
-        auto const& bound = facts_of(sender).bound_services;
+        auto const& bound = facts_.read(sender, &DatabaseFacts::bound_services);
         if (!conversation_.dialog.is_encrypted.value_or(false) || !bound || has_binding()) return;
         report(Kind::remote_service_binding_missing, sender, bound->place,
                fmt::format("The dialog is encrypted, but database {} has no remote service binding for '{}'.",
@@ -376,7 +338,6 @@ private:
     void check_pair(Site const& sender, Site const& target) {
         bool const is_remote = sender.server != target.server;
         check_master_key(target, is_remote);
-        check_later_messages(target);
         if (is_remote) return;
         check_owner(sender);
         check_trust(sender, target);
@@ -384,7 +345,7 @@ private:
 
     void check_contract(Site const& target) {
         auto const& server = estate_.server(target.server);
-        auto const& facts = server.facts(target.database, service_);
+        auto const& accepted = facts_.read(target, service_, &ServiceFacts::contracts);
         auto const& contract = conversation_.dialog.contract;
         sql::Fix fix{sql::AddContract{target.database, service_.text(), contract.value_or("<contract>")},
                      sql::Grade::your_decision,
@@ -397,19 +358,19 @@ private:
         };
         if (is_one_of(ServiceOfDatabase{target.database, service_.text()},
                       server.background.services_without_contract))
-            report(Kind::service_without_contract, target, facts.place,
+            report(Kind::service_without_contract, target, server.facts(target.database, service_).place,
                    fmt::format("Service '{}' in {} has no contract, so it rejects every dialog.",
                                service_.text(), target.database),
                    fix);
-        else if (contract && facts.contracts && !any_of(facts.contracts->value, is_same))
-            report(Kind::contract_not_accepted, target, facts.contracts->place,
+        else if (contract && accepted && !any_of(accepted->value, is_same))
+            report(Kind::contract_not_accepted, target, accepted->place,
                    fmt::format("Service '{}' in {} does not accept the dialog's contract, '{}'.",
                                service_.text(), target.database, *contract),
                    fix);
     }
 
     void check_queue(Site const& site, ServiceName const& service, Severity severity) {
-        auto found = disabled_queue(estate_.server(site.server), site.database, service);
+        auto found = disabled_queue(estate_, site, service, facts_);
         if (!found) return;
         found->severity = severity;
         found->possible_faults = {{found->kind, found->server, site.database, service.text()}};
@@ -423,7 +384,6 @@ private:
 
     // Microsoft documents this for dialogs between servers. Servers are reported to require it locally too.
     void check_master_key(Site const& site, bool is_remote) {
-        auto const& key = facts_of(site).has_master_key;
         // A binding overrides ENCRYPTION = OFF (Determining the Dialog Security Type).
         bool const is_bound =
             is_remote && conversation_.message.sent_by == SentBy::initiator && has_binding();
@@ -431,7 +391,9 @@ private:
         // Dialogs are encrypted by default, and the transmission queue does not show the setting.
         if (is_encrypted || !conversation_.dialog.is_encrypted)
             check_key_protection(site, is_encrypted && is_remote);
-        if (!is_encrypted || !is_known_to_be(key, false)) return;
+        if (!is_encrypted) return;
+        auto const& key = facts_.read(site, &DatabaseFacts::has_master_key);
+        if (!is_known_to_be(key, false)) return;
         auto& one = report(
             Kind::master_key_missing, site, key->place,
             fmt::format("The dialog is encrypted, but database {} has no master key.", site.database),
@@ -444,8 +406,10 @@ private:
     }
 
     void check_key_protection(Site const& site, bool blocks) {
-        auto const& can_open = facts_of(site).can_open_master_key;
-        if (!is_known_to_be(can_open, false) || !is_known_to_be(facts_of(site).has_master_key, true)) return;
+        auto const& can_open = facts_.read(site, &DatabaseFacts::can_open_master_key);
+        if (!is_known_to_be(can_open, false) ||
+            !is_known_to_be(facts_.read(site, &DatabaseFacts::has_master_key), true))
+            return;
         auto& one = report(
             Kind::master_key_not_openable, site, can_open->place,
             fmt::format("The server cannot open the master key of database {}, which encrypted dialogs need.",
@@ -456,7 +420,7 @@ private:
     }
 
     void check_owner(Site const& site) {
-        auto const& owner = facts_of(site).has_valid_owner;
+        auto const& owner = facts_.read(site, &DatabaseFacts::has_valid_owner);
         if (!is_known_to_be(owner, false)) return;
         report(Kind::invalid_database_owner, site, owner->place,
                fmt::format("The owner of database {} is not a valid login, so delivery can fail with error "
@@ -468,12 +432,12 @@ private:
     }
 
     void check_trust(Site const& sender, Site const& target) {
-        auto const& facts = facts_of(sender);
-        bool const is_system_dialog = conversation_.dialog.source == MessageSource::event_notification;
-        if (!is_known_to_be(facts.is_trustworthy, false) || has_binding() || is_system_dialog ||
+        if (conversation_.dialog.source == MessageSource::event_notification ||
             conversation_.message.sent_by == SentBy::target)
             return;
-        report(Kind::cross_database_not_trusted, sender, facts.is_trustworthy->place,
+        auto const& trust = facts_.read(sender, &DatabaseFacts::is_trustworthy);
+        if (!is_known_to_be(trust, false) || has_binding()) return;
+        report(Kind::cross_database_not_trusted, sender, trust->place,
                fmt::format("Database {} is not TRUSTWORTHY. Without dialog security, its messages to "
                            "database {} can fail with error 916.",
                            sender.database, target.database),
@@ -483,25 +447,10 @@ private:
                         "remote service binding are the safer choice."});
     }
 
-    void check_later_messages(Site const& target) {
-        auto const later =
-            trip_.is_blocked() ? std::nullopt : walk_of_later_messages(estate_, conversation_, target);
-        if (!later) return;
-        for (auto const& hop : later->hops) {
-            if (!hop.is_blocked()) continue;
-            auto& one = found_.emplace_back(cause_of({estate_, conversation_, trip_, *later, hop}));
-            one.severity = Severity::warning;
-            one.notes.emplace_back(affects_later_messages);
-            if (one.fix)
-                grade(*one.fix,
-                      Objection{Condition::needs_no_decision, "The first message arrives without it."});
-            return;
-        }
-    }
-
     Estate const& estate_;
     Conversation const& conversation_;
     RoundTrip const& trip_;
+    FactReader& facts_;
     ServiceName const& service_;
     std::vector<Diagnostic> found_;
 };
@@ -510,44 +459,113 @@ private:
 
 Topic dialog_topic() { return {"Dialogs, queues and security", dialog_kinds}; }
 
-std::optional<Diagnostic> disabled_queue(Server const& server, std::string const& database,
-                                         ServiceName const& service) {
-    auto const& facts = server.facts(database, service);
-    if (!is_known_to_be(facts.is_queue_enabled, false)) return std::nullopt;
-    Diagnostic found{Kind::queue_disabled, Severity::warning, server.name, database};
-    found.message = fmt::format("The queue of service '{}' in {} is disabled.", service.text(), database);
-    found.place = facts.is_queue_enabled->place;
-    found.fix_server = server.name;
-    found.fix = {sql::EnableQueue{database, facts.queue_schema, facts.queue ? facts.queue->value : "<queue>"},
+std::set<Site> receiving_databases(RoundTrip const& trip) {
+    std::set<Site> targets;
+    for (auto const& hop : trip.outward().hops)
+        if (hop.ending == Ending::delivered) targets.insert({hop.server, hop.database});
+    return targets;
+}
+
+std::vector<Diagnostic> check_settings(CheckedDialog const& dialog) { return SettingsCheck(dialog).run(); }
+
+// See messages 9788, 9790, 28012 and 28075. These modes are usually deliberate, so there is no fix.
+std::vector<Diagnostic> check_availability(CheckedDialog const& dialog) {
+    std::vector<Diagnostic> found;
+    for (auto const& site : databases_on_path(dialog.trip)) {
+        auto const& server = dialog.estate.server(site.server);
+        if (server.is_standby(site.database)) continue;
+        if (auto warning = dialog.facts.read(site, &DatabaseFacts::broker)
+                               ? std::nullopt
+                               : use_of_master(server, dialog.estate.database(site))) {
+            warning->possible_faults = {{Kind::broker_disabled, warning->server, warning->database}};
+            found.push_back(std::move(*warning));
+        }
+        auto const check = [&](Fact<bool> DatabaseFacts::*fact, std::string_view state,
+                               std::string_view option) {
+            auto const& restriction = dialog.facts.read(site, fact);
+            if (!is_known_to_be(restriction, true)) return;
+            found.push_back(problem_at(
+                dialog.estate, Kind::database_unavailable, site, restriction->place,
+                fmt::format("Database {} is {}, so its broker is not running.", site.database, state)));
+            found.back().advice = fmt::format("Find out why before you set the database to {}.", option);
+        };
+        check(&DatabaseFacts::is_offline, "not online", "ONLINE");
+        check(&DatabaseFacts::is_read_only, "read-only", "READ_WRITE");
+        check(&DatabaseFacts::is_single_user, "in single-user mode", "MULTI_USER");
+    }
+    return found;
+}
+
+std::vector<Diagnostic> check_later_messages(CheckedDialog const& dialog) {
+    std::vector<Diagnostic> found;
+    auto const& origin = dialog.conversation.message.origin_database;
+    if (!origin || dialog.trip.is_blocked()) return found;
+    for (auto const& target : receiving_databases(dialog.trip)) {
+        if (target == Site{dialog.conversation.server, *origin}) continue;
+        auto const later = walk_of_later_messages(dialog.estate, dialog.conversation, target);
+        if (!later || !later->is_blocked()) continue;
+        auto const& hop =
+            *std::find_if(later->hops.begin(), later->hops.end(), std::mem_fn(&Hop::is_blocked));
+        auto& one =
+            found.emplace_back(cause_of({dialog.estate, dialog.conversation, dialog.trip, *later, hop}));
+        one.severity = Severity::warning;
+        one.notes.emplace_back(affects_later_messages);
+        if (one.fix)
+            grade(*one.fix, Objection{Condition::needs_no_decision, "The first message arrives without it."});
+    }
+    return found;
+}
+
+std::vector<Diagnostic> run_checks(CheckedDialog const& dialog, std::span<DialogCheck const> checks) {
+    std::vector<Diagnostic> found;
+    for (auto const check : checks)
+        for (auto& one : check(dialog)) found.push_back(std::move(one));
+    auto const& unsent = dialog.conversation.dialog.doubt;
+    for (auto& one : found) {
+        // The message may never reach the database at fault.
+        if (dialog.trip.doubt_on_path() != nullptr) one.severity = std::min(one.severity, Severity::warning);
+        // BEGIN DIALOG needs its sending service even if no message follows.
+        if (!unsent || one.kind == Kind::sending_service_missing ||
+            one.kind == Kind::sending_service_misspelled)
+            continue;
+        one.severity = Severity::note;
+        one.fix.reset();
+        one.notes.push_back(sentence(*unsent));
+        one.advice = advice(dialog.estate, *unsent);
+    }
+    return found;
+}
+
+std::optional<Diagnostic> disabled_queue(Estate const& estate, Site const& site, ServiceName const& service,
+                                         FactReader& facts) {
+    auto const& is_enabled = facts.read(site, service, &ServiceFacts::is_queue_enabled);
+    if (!is_known_to_be(is_enabled, false)) return std::nullopt;
+    auto const& queue = facts.read(site, service, &ServiceFacts::queue);
+    auto const& schema = estate.server(site.server).facts(site.database, service).queue_schema;
+    auto found = problem_at(
+        estate, Kind::queue_disabled, site, is_enabled->place,
+        fmt::format("The queue of service '{}' in {} is disabled.", service.text(), site.database));
+    found.severity = Severity::warning;
+    found.fix = {sql::EnableQueue{site.database, schema, queue ? queue->value : "<queue>"},
                  sql::Grade::your_decision,
                  "If a poison message disabled the queue, it will do so again until it is handled."};
-    if (!facts.queue)
+    if (!queue)
         ask_for_value(*found.fix,
                       "Fill in the queue: SELECT name FROM sys.service_queues WHERE is_receive_enabled = 0;");
     return found;
 }
 
-std::vector<Diagnostic> check_dialog(Estate const& estate, Conversation const& conversation,
-                                     RoundTrip const& trip) {
-    if (symptom_of(estate, conversation) == Symptom::ended) return {};
-    return DialogCheck(estate, conversation, trip).run();
-}
-
-std::vector<Diagnostic> later_message_gaps(Estate const& estate, Conversation const& conversation,
-                                           RoundTrip const& trip) {
-    if (trip.is_blocked()) return {};
-    std::vector<Diagnostic> found;
-    for (auto const& target : receiving_databases(trip)) {
-        auto walk = walk_of_later_messages(estate, conversation, target);
-        if (!walk) continue;
-        // The return path is the same as for the first message.
-        RoundTrip const later{{std::move(*walk)}};
-        for (auto& one : cannot_tell_reasons(estate, conversation, later)) {
-            one.notes.push_back(affects_later_messages + destination_sentence(later));
-            found.push_back(std::move(one));
-        }
-    }
-    return found;
+Diagnostic replica_on_other_port(Server const& replica, Server const& primary) {
+    auto const& port = replica.endpoint().port;
+    auto const& kind = entry(Kind::replica_port_differs);
+    return {.kind = kind.kind,
+            .severity = kind.severity,
+            .server = replica.name,
+            .message = fmt::format(
+                "Replica {} listens on {}, unlike {}, so messages stop after a failover to it.", replica.name,
+                replica.port() ? fmt::format("port {}", *replica.port()) : "another port", primary.name),
+            .advice = std::string(kind.remedy),
+            .place = port ? port->place : Place()};
 }
 
 std::optional<Diagnostic> use_of_master(Server const& server, Database const& database) {
