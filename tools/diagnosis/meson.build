@@ -80,6 +80,7 @@ diagnosis_library = static_library(
         'status/status_kinds.cpp',
         'status/transmission_status.cpp',
         'status/waiting.cpp',
+        'trace/network_part.cpp',
         'trace/trace_route.cpp',
         'trace/unknown_paths.cpp',
         'trace/what_if.cpp',
@@ -103,6 +104,7 @@ diagnosis_tests = executable(
     'diagnosis-tests',
     files(
         'advice_test.cpp',
+        'assessment/assessment_test.cpp',
         'causes/expected_route_test.cpp',
         'causes/hidden_mistakes_test.cpp',
         'checks/address_checks_test.cpp',

@@ -125,9 +125,9 @@ timeline["instances"][1]["mirrored_databases"] = [{"name": "Parts", "mirror_role
 }
 
 # bats test_tags=diagnosis
-@test "--what-if warns if the input has no conversation" {
+@test "--what-if refuses to run if the input has no conversation" {
     vary 'timeline.update(conversations=[], events=[])'
-    run -0 --separate-stderr ssbroute trace-route --what-if link-down timeline.json
+    run -2 --separate-stderr ssbroute trace-route --what-if link-down timeline.json
     [ -z "$output" ]
     [[ $stderr == *'nothing was checked, because the input has no conversation'* ]]
 }

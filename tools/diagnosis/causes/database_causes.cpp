@@ -91,8 +91,8 @@ MaybeCause offline_database(TripHop const& at) {
     if (local_destination(at)) return std::nullopt;
     auto const addressee = at.walk.addressee(at.hop);
     auto const elsewhere = at.destinations().sites;
-    for (auto const& [name, facts] : at.server().background.facts.databases) {
-        if (!is_known_to_be(facts.is_offline, true) || at.server().standby_copies.contains(name) ||
+    for (auto const& name : values_of(at.estate.index().offline_databases, at.hop.server)) {
+        if (at.server().standby_copies.contains(name) ||
             !may_receive(at.estate, {at.hop.server, name}, addressee))
             continue;
         bool const is_named = addressee.identifier && at.server().knows_identifier(name) && elsewhere.empty();
@@ -105,7 +105,7 @@ MaybeCause offline_database(TripHop const& at) {
                       "Database {} is not online, and no other database on this server has the service '{}'.",
                       name, at.service().text()));
         found.database = name;
-        found.place = facts.is_offline->place;
+        found.place = at.server().facts(name).is_offline->place;
         found.advice = is_named
                            ? "Bring the database online. If it has moved, add its new server to the input."
                            : "If that database has the service, bring it online. Otherwise check the route "

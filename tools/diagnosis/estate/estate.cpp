@@ -198,6 +198,7 @@ void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
     for (auto const& [name, facts] : estate.server(id).background.facts.databases) {
         if (!facts.doubts.of(Object::service).empty() || facts.broker.doubt() != nullptr)
             index.doubted_databases[id].push_back(name);
+        if (is_known_to_be(facts.is_offline, true)) index.offline_databases[id].push_back(name);
         if (facts.role || facts.is_unreadable) index.replicas_and_unread_databases[id].push_back(name);
     }
     for (auto const& database : estate.routing(id).databases())

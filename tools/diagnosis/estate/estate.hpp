@@ -86,6 +86,8 @@ struct EstateIndex {
     std::map<ServerId, std::vector<Site>> unlisted_databases = {};
     /// For each server, the databases that have a replica role or could not be read.
     std::map<ServerId, std::vector<std::string>> replicas_and_unread_databases = {};
+    /// For each server, the databases that are known not to be online.
+    std::map<ServerId, std::vector<std::string>> offline_databases = {};
     /// Servers that have forwarding enabled, or a network route in msdb.
     std::vector<ServerId> forwarders = {};
     HostNames hosts = {};

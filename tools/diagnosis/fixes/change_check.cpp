@@ -298,8 +298,10 @@ std::string unread_databases_note(TripHop const& at) {
     for (auto const& site : at.destinations().sites) servers.insert(site.server);
     std::vector<Site> unread;
     for (auto const server : servers)
-        for (auto const& site : values_of(at.estate.index().unlisted_databases, server))
-            if (at.estate.server(server).facts(site.database).is_unreadable) unread.push_back(site);
+        for (auto const& name : values_of(at.estate.index().replicas_and_unread_databases, server))
+            if (Site site{server, name};
+                at.estate.server(server).facts(name).is_unreadable && has_unknown_services(at.estate, site))
+                unread.push_back(std::move(site));
     if (unread.empty()) return "";
     return fmt::format("This assumes that it does not concern {}{}, which could not be read.",
                        site_name(at.estate, unread.front()),

@@ -29,6 +29,7 @@ script_properties = executable(
         'scripts/identifiers_test.cpp',
         'scripts/later_export_test.cpp',
         'scripts/liquibase_test.cpp',
+        'scripts/missing_input_test.cpp',
         'scripts/omissions_test.cpp',
         'scripts/previews_test.cpp',
         'scripts/projects_test.cpp',

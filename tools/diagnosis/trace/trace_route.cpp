@@ -15,11 +15,6 @@ namespace {
 std::string const message_id = "message";
 std::string const reply_id = "reply";
 
-// Whether it bears on the network as a message finds it.
-bool bears_on_network(EventKind const& event) {
-    return changes_network(event) || std::holds_alternative<RequestEnded>(event);
-}
-
 bool goes_on(ObservationKind kind) {
     return kind == ObservationKind::send || kind == ObservationKind::forward;
 }

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <variant>
 #include <vector>
 
 #include "delivery/simulation/histories.hpp"
@@ -32,6 +33,11 @@ struct RouteTrace {
                reply.arrival == Arrival::delivered;
     }
 };
+
+/// Whether the event changes the network as a message finds it.
+inline bool bears_on_network(EventKind const& event) {
+    return changes_network(event) || std::holds_alternative<RequestEnded>(event);
+}
 
 /// Every permitted way of one message of `conversation`, begun at `at` in the network as it is after the
 /// events until then and the failure of a link, and of the reply to it. Nothing is tried again.

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "diagnosis/trace/network_part.hpp"
 #include "diagnosis/trace/trace_route.hpp"
 
 namespace ssbroute::delivery {
@@ -90,13 +91,25 @@ std::vector<std::vector<std::size_t>> equivalent_conversations(Timeline const& t
 LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime const& profile,
                            std::map<std::size_t, std::string> skipped) {
     Links const links(timeline, at);
+    bool const is_initial =
+        std::none_of(timeline.events().begin(), timeline.events().end(),
+                     [&](Event const& event) { return event.at <= at && bears_on_network(event.kind); });
     LinkFailures result{{}, std::move(skipped)};
     std::map<Link, std::vector<StoppedConversation>> stopped;
     for (auto& group : equivalent_conversations(timeline)) {
         std::erase_if(group, [&](std::size_t one) { return result.unchecked.contains(one); });
         if (group.empty()) continue;
         auto const& conversation = timeline.conversations()[group.front()];
-        auto const now = trace_route(timeline, conversation, at, profile);
+        auto const part = is_initial ? reachable_part(timeline, conversation) : std::nullopt;
+        auto const number = [&](InstanceNumber in_whole) {
+            return part ? part->numbers.at(in_whole) : in_whole;
+        };
+        auto const trace_with = [&](std::optional<LinkReach> const& failure) {
+            return trace_route(part ? part->timeline : timeline,
+                               part ? part->timeline.conversations().front() : conversation, at, profile,
+                               failure);
+        };
+        auto const now = trace_with(std::nullopt);
         if (auto const reason = why_unchecked(now); !reason.empty()) {
             for (auto const one : group) result.unchecked.emplace(one, reason);
             continue;
@@ -104,8 +117,7 @@ LinkFailures link_failures(Timeline const& timeline, UtcTime at, ProfileOverTime
         std::set<Link> used;
         for (auto const& trace : now->traces) used.merge(links.of(trace));
         for (auto const& link : used) {
-            LinkReach const failure{link.first, link.second, Reach::down};
-            auto const then = trace_route(timeline, conversation, at, profile, failure);
+            auto const then = trace_with(LinkReach{number(link.first), number(link.second), Reach::down});
             if (auto const* lost = first_failure(then)) {
                 for (auto const one : group) stopped[link].push_back({one, links.holder(*lost)});
             } else if (auto const reason = why_unchecked(then); !reason.empty()) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "diagnosis/trace/network_part.hpp"
 #include "test_support/timelines.hpp"
 
 namespace ssbroute::what_if_test {
@@ -14,6 +15,7 @@ namespace {
 using namespace ssbroute::delivery;
 using namespace ssbroute::test;
 using testing::ElementsAre;
+using testing::Pair;
 
 // `here` reaches `there` through the forwarder `middle`, and reaches `bank` directly.
 TimelineParts network() {
@@ -52,6 +54,17 @@ std::vector<std::string> failures(TimelineParts parts) {
 TEST(WhatIfTest, ALinkFailureStopsTheConversationsThatUseTheLink) {
     // The forwarder holds the message that it cannot pass on.
     EXPECT_THAT(failures(network()), ElementsAre("0-1: 0", "0-3: 1", "1-2: 0@1"));
+}
+
+TEST(WhatIfTest, TracesAConversationInThePartOfTheNetworkThatItCanReach) {
+    auto const timeline = Timeline::create(network()).value();
+    EXPECT_THAT(reachable_part(timeline, timeline.conversations()[1]).value().numbers,
+                ElementsAre(Pair(0, 0), Pair(3, 1)));
+
+    // An event that changes nothing makes it use the whole network.
+    auto parts = network();
+    parts.events = {{start, LinkReach{0, 3, Reach::up}}};
+    EXPECT_EQ(failures(parts), failures(network()));
 }
 
 TEST(WhatIfTest, OmitsLinksThatNoConversationUses) {

@@ -103,8 +103,8 @@ std::vector<Doubt> assumptions_about_omitted_input(Estate const& estate, Walk co
         found.push_back(*services);
     if (hop.ending == Ending::not_routed && !walk.is_incoming(hop) && !hop.decision.identifier &&
         estate.sites_with(walk.message.to_service_name).empty())
-        for (auto const& site : values_of(estate.index().unlisted_databases, hop.server))
-            if (is_known_to_be(server.facts(site.database).is_offline, true))
+        for (auto const& name : values_of(estate.index().offline_databases, hop.server))
+            if (Site const site{hop.server, name}; has_unknown_services(estate, site))
                 add(DoubtReason::offline_database_ignored, site);
     if (auto const& sender = walk.intended;
         walk.is_return() && hop.is_blocked() &&

@@ -78,6 +78,34 @@ TEST(Placeholder, IsNeverAnIdentifierThatTheInputGives) {
     EXPECT_EQ(verdicts_of({store_script("INSERT T VALUES (" + literal + ")")}), "++++");
 }
 
+// Earlier releases did not list the placeholders.
+Source without_list(Source const& import) {
+    auto json = formats::Json::parse(import.text);
+    json.erase("placeholders");
+    return {import.name, json.dump()};
+}
+
+TEST(SavedPlaceholder, IsToldFromAGuidThatIsSpelledLikeOne) {
+    auto const literal = stand_in_identifier(1).text();
+    Source const given{
+        "given.sql",
+        ":connect till\nUSE Shop BEGIN DIALOG @h FROM SERVICE A TO SERVICE 'B', '" + literal + "'"};
+    auto const own = saved(store_script());
+    for (auto const& files :
+         {std::vector{own, saved(given)}, std::vector{without_list(own), without_list(saved(given))}}) {
+        auto const messages = import_of(files).messages;
+        EXPECT_TRUE(messages.at(3).message.to_broker_instance->is_placeholder());
+        EXPECT_NE(messages.at(3).message.to_broker_instance->text(), literal);
+        EXPECT_EQ(messages.at(4).message.to_broker_instance, BrokerIdentifier(literal));
+        EXPECT_EQ(verdicts_of(files).substr(0, 4), "++++");
+    }
+}
+
+TEST(SavedPlaceholder, IsRecognizedInAnEarlierImportAfterItsDatabaseHasLostIt) {
+    auto const old = without_list(saved(store_script("ALTER DATABASE Store SET NEW_BROKER")));
+    EXPECT_TRUE(import_of({old}).messages.at(3).message.to_broker_instance->is_placeholder());
+}
+
 constexpr auto guid = "6f9619ff-8b86-d011-b42d-00c04fc964ff";
 
 TEST(Placeholder, MayEqualAnyIdentifier) {
