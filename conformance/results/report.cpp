@@ -15,6 +15,7 @@
 #include "conformance/results/json_members.hpp"
 #include "conformance/results/likely_cause.hpp"
 #include "conformance/results/majority.hpp"
+#include "conformance/verdicts/recorded_answers.hpp"
 #include "delivery/rules/rule_over_time.hpp"
 #include "formats/json/timelines/history_json.hpp"
 #include "routing/rule.hpp"
@@ -120,7 +121,7 @@ void check_recorded_answers(Report& merged) {
     for (auto const& one : merged.cases)
         if (is_required(merged, one) && !is_failure(one.verdict) && one.known == Known::no)
             for (auto const& clue : one.evidence) evidence.push_back({one.id, clue});
-    auto const shown = derive_profile(evidence).followed({});
+    auto const shown = open_answers(std::move(evidence), merged.declared).followed({});
     if (auto const changed = shown.conflicts_with(merged.recorded_answers); changed != 0)
         merged.ratchet.push_back(fmt::format(
             "the shards together show {}, but the list records otherwise; update it without --shard",

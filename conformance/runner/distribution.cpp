@@ -49,14 +49,15 @@ std::string balanced_scenario(BalancedRoutes const& pair) {
 }
 
 // The number of messages sent to the first address, if every message is sent to one of the two.
-std::optional<int> sent_to_first(Implementation& implementation, std::string const& scenario) {
+OrFault<std::optional<int>> sent_to_first(Implementation& implementation, std::string const& scenario) {
     auto const sent_to = [](std::string_view address) {
         return Response(OneOutcome{Send{Address(std::string(address))}});
     };
     int count = 0;
     for (int i = 0; i < messages_per_sample; ++i) {
         auto const answer = implementation.ask(scenario);
-        if (!answer || !*answer) return std::nullopt;
+        if (!answer) return tl::unexpected(answer.error());
+        if (!*answer) return std::nullopt;
         if (**answer == sent_to(balanced_addresses[0]))
             ++count;
         else if (**answer != sent_to(balanced_addresses[1]))
@@ -85,8 +86,11 @@ CaseReport shape_report(std::string const& case_id, deduplication::ShapeResult c
 void warn_of_fixed_picks(Report& report, Implementation& implementation) {
     for (auto const& pair : balanced_pairs) {
         auto const even = sent_to_first(implementation, balanced_scenario(pair));
-        if (!even) continue;
-        if (*even == 0 || *even == messages_per_sample)
+        if (!even)
+            add_warning(report,
+                        fmt::format("with {}, the implementation {}", pair.description, even.error().why),
+                        "The implementation failed on repeated messages for balanced routes.");
+        else if (*even == 0 || *even == messages_per_sample)
             add_warning(
                 report,
                 fmt::format("balanced routes never alternate: with {}, all {} messages took the same route",

@@ -10,8 +10,8 @@
 
 namespace ssbroute::conformance {
 
-/// Warns if balanced routes never alternate, which the documentation permits. Adds nothing for an
-/// implementation that answers with sets, or that does not choose one of the routes.
+/// Warns if balanced routes never alternate, which the documentation permits, or cause a fault. Adds nothing
+/// for an implementation that answers with sets, or that does not choose one of the routes.
 void warn_of_fixed_picks(Report& report, Implementation& implementation);
 
 /// Runs these deduplication cases in a new process, and appends them to the report, from `first_position` on.

@@ -102,8 +102,8 @@ load conform
     run -2 "$SSBROUTE" cases --filter 'examples/1-*' --filter 'exmaples/2-*'
 }
 
-@test "a filter can be a rule" {
-    "$SSBROUTE" cases --no-derived | grep '"rules":[^]]*"EXPIRY-1"' >expected.jsonl
+@test "a filter can be a rule, which also selects the groups that test it" {
+    "$SSBROUTE" cases --no-derived | grep -E '"rules":[^]]*"EXPIRY-1"|^."id":"rules/expiry/' >expected.jsonl
     diff expected.jsonl <("$SSBROUTE" cases --no-derived --filter EXPIRY-1)
     run -0 conform --list --filter EXPIRY-1
     diff <(grep -v ^derived/ <<<"$output") <(cut -d '"' -f 4 expected.jsonl)

@@ -133,6 +133,8 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     shows_not 'warning'
     run -0 conform --impl "$(balancing first rows)" --cases corpus --repeat 2
     shows '^warning: balanced routes never alternate'
+    run -0 conform --impl "sed -u 30q | $(balancing first rows)" --cases corpus --repeat 2
+    shows '^warning: with two routes for one service, the implementation closed its output'
     run -0 conform --impl "$(balancing first rows)" --cases corpus
     shows_not 'warning'
 }

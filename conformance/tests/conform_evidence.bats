@@ -56,7 +56,7 @@ PYTHON
     shows 'this contradicts pending-route-request=delay, which other answers show'
     shows ' 3 cases, 2 contested, 1 violates$'
     run -0 conform "${arguments[@]}" --update-known known.txt
-    [ "$(grep -v complete known.txt)" = 'violates second/absent' ]
+    [ "$(grep -v complete known.txt)" = $'violates second/absent\nreading pending-route-request=delay one/absent' ]
     run -0 conform "${arguments[@]}" --known known.txt --report json=report.json
     [ "${lines[-1]}" = 'passed; 1 of 3 cases are known failures' ]
     run -0 "$SSBROUTE" report merge report.json
@@ -198,7 +198,7 @@ PYTHON
     [ "$status" -eq 0 ]
     sed -i '1i # why it drops' known.txt
     run conform --impl "$router" --cases "$examples" --update-known known.txt
-    [[ $(cat known.txt) == $'# why it drops\ncomplete decisions edition '+([0-9]) ]]
+    [[ $(grep -v ^reading known.txt) == $'# why it drops\ncomplete decisions edition '+([0-9]) ]]
 }
 
 @test "a listed case outside the filter says nothing" {

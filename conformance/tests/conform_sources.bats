@@ -33,7 +33,7 @@ load conform
     cp known.txt before.txt
     run -0 conform --transcribed --impl "$router" --known known.txt --shard 1/2 --report json=1.json
     run -0 conform --transcribed --impl "$router" --update-known known.txt --shard 2/2 --report json=2.json
-    cmp known.txt before.txt
+    diff <(grep -v ^reading known.txt) <(grep -v ^reading before.txt)
     run -0 "$SSBROUTE" report merge 1.json 2.json
     run -0 conform --no-derived --impl "$router" --shard 2/2 --report json=2.json
     run -2 "$SSBROUTE" report merge 1.json 2.json

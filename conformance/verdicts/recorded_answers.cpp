@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <string_view>
+#include <utility>
 #include <variant>
 
 #include "conformance/derived/derived_id.hpp"
-#include "conformance/verdicts/profile.hpp"
 
 namespace ssbroute::conformance {
 
@@ -23,6 +23,16 @@ PartialProfile AnswerComparison::unambiguous() const {
     return PartialProfile::keeping(preferred ^ other, other);
 }
 
+ReadingProfile open_answers(std::vector<EvidenceOfCase> evidence, PartialProfile const& declared) {
+    for (auto& one : evidence)
+        std::erase_if(one.evidence.allowed, [&](Answers answers) {
+            return declared.conflicts_with({one.evidence.met, answers}) != 0;
+        });
+    // A user's case can accept a reply that the profile excludes.
+    std::erase_if(evidence, [](EvidenceOfCase const& one) { return one.evidence.allowed.empty(); });
+    return derive_profile(evidence);
+}
+
 AnswerComparison compare_answers(RunStatus const& run, KnownFailures const& known,
                                  std::function<bool(CaseStatus const&)> const& is_listed_as_failing,
                                  NamesMissingCase const& is_missing) {
@@ -33,7 +43,7 @@ AnswerComparison compare_answers(RunStatus const& run, KnownFailures const& know
         counted_cases.push_back(one.id);
         for (auto const& clue : one.evidence) evidence.push_back({std::string(one.id), clue});
     }
-    auto const profile = derive_profile(evidence);
+    auto const profile = open_answers(std::move(evidence), run.declared);
     auto const is_refuted = [&](RecordedAnswer const& recorded) {
         auto const& witness = recorded.shown_by;
         return witness.empty() || std::count(counted_cases.begin(), counted_cases.end(), witness) > 0 ||

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "conformance/verdicts/known_list.hpp"
+#include "conformance/verdicts/profile.hpp"
 #include "conformance/verdicts/run_status.hpp"
 
 namespace ssbroute::conformance {
@@ -32,6 +33,10 @@ struct AnswerComparison {
     /// The standing answers, except to readings that have a line for each answer.
     [[nodiscard]] PartialProfile unambiguous() const;
 };
+
+/// Infers the answers to the open readings. A reply that either of two readings permits shows one of them if
+/// `declared` excludes the other.
+ReadingProfile open_answers(std::vector<EvidenceOfCase> evidence, PartialProfile const& declared);
 
 /// Ignores the readings that the run declares. The answers are inferred from the required cases that neither
 /// fail nor are listed as failing, because a bug can show either answer.

@@ -143,7 +143,7 @@ def verdict(case: Json, reply: Json, options: argparse.Namespace) -> str:
 
 
 def adapter_time_zone() -> str:
-    """UTC would hide a router that reads a time without an offset as local time. .NET needs the zone's file, and C needs JST-9 without it."""
+    """UTC would hide a router that reads a time without an offset as local. .NET needs the zone's file, and C needs JST-9 without it."""
     zone = os.environ.get("TZ", "")
     if zone.rpartition("/")[2].removeprefix(":").rstrip("+-0:").lower() not in UTC_NAMES:
         return zone
@@ -154,7 +154,8 @@ class Adapter:
     """One process. A thread reads its output, which a child process may keep open after the adapter has exited."""
 
     def __init__(self, command: list[str]) -> None:
-        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=os.environ | {"TZ": adapter_time_zone()})
+        environment = os.environ | {"TZ": adapter_time_zone()}
+        self.process = subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, env=environment)
         self.lines: queue.SimpleQueue[bytes] = queue.SimpleQueue()
         self.reader = threading.Thread(target=self.read, daemon=True)
         self.reader.start()
