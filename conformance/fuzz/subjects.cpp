@@ -5,7 +5,7 @@
 
 #include "conformance/derived/request_json.hpp"
 #include "conformance/generation/drawing.hpp"
-#include "conformance/generation/timelines/timelines.hpp"
+#include "conformance/runner/suite_timelines.hpp"
 #include "conformance/timelines/adapted_timeline.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
@@ -18,6 +18,14 @@ using formats::OrderedJson;
 
 OrderedJson found_case(Judgement const& judgement) {
     return {{"id", "shrunk"}, {"title", "Found by ssbroute fuzz: " + judgement.explanation}};
+}
+
+delivery::Timeline adapted_to(delivery::Timeline timeline, DeclaredParameters const& parameters,
+                              delivery::Timing timing) {
+    if (parameters.empty() && timing == delivery::Timing()) return timeline;
+    return formats::read_timeline(
+               adapted(formats::Json(formats::write_timeline(timeline)), parameters, timing))
+        .value();
 }
 
 }  // namespace
@@ -69,12 +77,16 @@ OrderedJson FuzzedScenario::group(Judgement const& judgement) const {
 FuzzedTimeline FuzzedTimeline::draw(std::uint64_t seed, DeclaredParameters const& parameters,
                                     delivery::Timing timing) {
     generation::SeededDice dice(seed);
-    auto drawn = generation::draw_timeline(dice);
-    if (parameters.empty() && timing == delivery::Timing()) return {seed, std::move(drawn), timing};
-    return {seed,
-            formats::read_timeline(adapted(formats::Json(formats::write_timeline(drawn)), parameters, timing))
-                .value(),
-            timing};
+    if (auto row = generation::draw_paced_row(dice, generation::rows::Size::any))
+        return of_row(seed, std::move(*row), parameters, timing);
+    return {seed, adapted_to(generation::draw_free_timeline(dice), parameters, timing), timing};
+}
+
+FuzzedTimeline FuzzedTimeline::of_row(std::uint64_t seed, generation::PacedRow origin,
+                                      DeclaredParameters const& parameters, delivery::Timing timing) {
+    origin.pace.longest_wait = longest_wait_for(parameters, timing);
+    auto built = adapted_to(timeline_of(origin.row, origin.pace), parameters, timing);
+    return {seed, std::move(built), timing, std::move(origin), parameters};
 }
 
 std::string FuzzedTimeline::question() const { return formats::to_line(formats::write_timeline(timeline)); }
@@ -91,6 +103,9 @@ Assessment FuzzedTimeline::assess(PartialProfile const& declared, OrFault<Respon
 
 std::vector<FuzzedTimeline> FuzzedTimeline::simpler() const {
     std::vector<FuzzedTimeline> all;
+    if (origin)
+        for (auto const& row : generation::rows::simpler(origin->row))
+            all.push_back(of_row(seed, {row, origin->pace}, parameters, timing));
     for (auto& one : generation::simpler(timeline)) all.push_back({seed, std::move(one), timing});
     return all;
 }

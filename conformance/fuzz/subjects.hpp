@@ -2,12 +2,14 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "conformance/generation/padded_scenario.hpp"
 #include "conformance/generation/scenario_parts.hpp"
+#include "conformance/generation/timelines/timelines.hpp"
 #include "conformance/protocol/declared_parameters.hpp"
 #include "conformance/protocol/stop.hpp"
 #include "conformance/verdicts/generated_case.hpp"
@@ -38,13 +40,18 @@ struct FuzzedTimeline {
     std::uint64_t seed;
     delivery::Timeline timeline;
     delivery::Timing timing;
+    /// The row of the timeline, until shrinking changes the timeline itself.
+    std::optional<generation::PacedRow> origin = std::nullopt;
+    DeclaredParameters parameters = {};
 
-    /// Shrinking keeps the parameters and the quiet period, and adds no events.
     static FuzzedTimeline draw(std::uint64_t seed, DeclaredParameters const& parameters,
                                delivery::Timing timing);
+    static FuzzedTimeline of_row(std::uint64_t seed, generation::PacedRow origin,
+                                 DeclaredParameters const& parameters, delivery::Timing timing);
     [[nodiscard]] std::string question() const;
     [[nodiscard]] Assessment assess(PartialProfile const& declared, OrFault<Response> const& answer,
                                     Stop const& stop) const;
+    /// The simpler rows come first. All keep the declared parameters and a quiet period.
     [[nodiscard]] std::vector<FuzzedTimeline> simpler() const;
     [[nodiscard]] static std::vector<std::string_view> rules(Judgement const& judgement);
     [[nodiscard]] std::string size() const;

@@ -28,7 +28,10 @@ std::string code_html(OrderedJson const& value) {
 std::string steps_html(delivery::History const& history, std::optional<std::size_t> wrong) {
     if (history.empty()) return "<p class=\"none\">Nothing happens.</p>\n";
     auto rows = header({"step", "at", "instance", "message", "what"});
-    for (std::size_t i = 0; i < history.size(); ++i) {
+    // A long history shows only the steps that lead to the wrong one.
+    bool const is_abridged = wrong && history.size() > max_steps_drawn;
+    auto const end = is_abridged ? std::min(history.size(), *wrong + 1) : history.size();
+    for (auto i = is_abridged ? end - std::min(end, max_steps_drawn) : 0; i < end; ++i) {
         auto const& step = history[i];
         rows += fmt::format("<tr{}>{}{}{}{}{}</tr>\n", wrong == i ? " class=\"bad\"" : "",
                             cell(fmt::format("{}{}", i, wrong == i ? " (wrong)" : "")), cell(step.at.text()),

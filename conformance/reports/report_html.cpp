@@ -81,8 +81,8 @@ std::string smallest_failure_section(Report const& report, Summary const& summar
     auto const& example = summary.smallest_failure;
     if (!example) return "";
     auto text = fmt::format(
-        "<h2>Smallest failing scenario</h2>\n<p>{} {}</p>\n<pre>{}</pre>\n<p><strong>{}</strong></p>\n",
-        example->is_reduced ? "Reduced from" : "From", link_to(example->case_id),
+        "<h2>Smallest failing {}</h2>\n<p>{} {}</p>\n<pre>{}</pre>\n<p><strong>{}</strong></p>\n",
+        id(report.suite), example->is_reduced ? "Reduced from" : "From", link_to(example->case_id),
         escaped(scenario_text(example->scenario)), escaped(example->explanation));
     auto const steps = expected_steps(example->scenario, report.declared, example->replied);
     if (!steps.mistake.empty()) text += fmt::format("<p>{}</p>\n", escaped(steps.mistake));

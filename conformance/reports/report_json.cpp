@@ -6,6 +6,7 @@
 #include <optional>
 #include <utility>
 
+#include "conformance/derived/derived_id.hpp"
 #include "conformance/results/caveats.hpp"
 #include "formats/json/object_reader.hpp"
 #include "model/match.hpp"
@@ -63,7 +64,9 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
     value["permitted"] = one.permitted;
     value["contested"] = one.contested;
     value["answers"] = OrderedJson::array();
-    for (auto const& seen : one.seen) value["answers"].push_back(write_seen(seen));
+    // The conforming histories of the derived timelines would be most of the report.
+    if (suite != Suite::timelines || !is_derived(one.id) || one.verdict != Verdict::conforms)
+        for (auto const& seen : one.seen) value["answers"].push_back(write_seen(seen));
     if (one.seconds > 0) value["seconds"] = rounded(one.seconds);
     if (!one.evidence.empty()) value["evidence"] = OrderedJson::array();
     for (auto const& evidence : one.evidence) value["evidence"].push_back(write_evidence(evidence));

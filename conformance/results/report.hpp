@@ -215,7 +215,7 @@ struct Summary {
     /// parsed.
     ReadingProfile profile;
     std::vector<Cause> causes;
-    /// For decisions only.
+    /// For timelines, only `smallest_timeline` finds one.
     std::optional<SmallestFailure> smallest_failure;
     /// The wording of each rule, by id. The caller adds it, because the kit does not embed the specification.
     std::map<std::string, std::string, std::less<>> rule_texts;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "conformance/review/passages.hpp"
+#include "conformance/runner/suite_timelines.hpp"
 #include "conformance/timelines/adapted_timeline.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
@@ -134,18 +135,27 @@ OrderedJson DecisionCase::permitted_with_traces() const {
 
 // ---- timelines
 
-TimelineCase::TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
-                           Conventions conventions, delivery::Timing timing)
-    : original_(golden),
-      golden_(under(declared, adapted(golden, {}, timing))),
+TimelineCase::TimelineCase(formats::GoldenTimeline golden, PartialProfile declared, Conventions conventions,
+                           delivery::Timing timing)
+    : original_(std::move(golden)),
+      golden_(under(declared, adapted(original_, {}, timing))),
       declared_(declared),
       conventions_(conventions),
       timing_(timing),
       stop_(&never_stopped) {}
 
+TimelineCase::TimelineCase(generation::rows::Row const& row, PartialProfile declared, Conventions conventions,
+                           delivery::Timing timing)
+    : TimelineCase(derived_timeline(row, {longest_wait_for({}, timing)}), declared, conventions, timing) {
+    row_ = row;
+}
+
 void TimelineCase::adapt_to(DeclaredParameters const& parameters, Stop const& stop) {
     stop_ = &stop;
     if (parameters == parameters_) return;
+    if (auto const wait = longest_wait_for(parameters, timing_);
+        row_ && wait != longest_wait_for(parameters_, timing_))
+        original_ = derived_timeline(*row_, {wait});
     parameters_ = parameters;
     golden_ = under(declared_, adapted(original_, parameters, timing_));
 }

@@ -8,6 +8,7 @@
 
 #include "conformance/derived/request_json.hpp"
 #include "conformance/generation/conventions.hpp"
+#include "conformance/generation/timelines/rows.hpp"
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/protocol/reply.hpp"
 #include "conformance/results/report.hpp"
@@ -97,11 +98,14 @@ private:
     mutable std::optional<Expectation> expectation_;
 };
 
-/// Conversations over time. `golden` must live as long as this.
+/// Conversations over time.
 class TimelineCase final : public SuiteCase {
 public:
-    TimelineCase(formats::GoldenTimeline const& golden, PartialProfile declared,
+    TimelineCase(formats::GoldenTimeline golden, PartialProfile declared,
                  Conventions conventions = Conventions::optional, delivery::Timing timing = {});
+    /// A derived timeline, which is built again for the declared parameters.
+    TimelineCase(generation::rows::Row const& row, PartialProfile declared, Conventions conventions,
+                 delivery::Timing timing);
 
     void adapt_to(DeclaredParameters const& parameters, Stop const& stop) override;
     [[nodiscard]] std::string question() const override;
@@ -117,7 +121,8 @@ public:
     [[nodiscard]] bool needs_profile(Response const& response, Verdict verdict) const override;
 
 private:
-    formats::GoldenTimeline const& original_;
+    std::optional<generation::rows::Row> row_;
+    formats::GoldenTimeline original_;
     DeclaredParameters parameters_;
     formats::GoldenTimeline golden_;  // with those parameters, under the declared readings
     PartialProfile declared_;

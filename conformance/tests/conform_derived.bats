@@ -64,10 +64,9 @@ FAULTS
 
 @test "--derived is rejected where there are no derived cases" {
     local option
-    for option in --timelines --errors --exhaustive --no-derived "--cases=$examples"; do
+    for option in --errors --exhaustive --no-derived "--cases=$examples"; do
         run -2 conform --derived "$option" --impl "$drops"
     done
-    run -2 "$SSBROUTE" cases --derived --timelines
 }
 
 @test "released cases keep their ids and scenarios" {

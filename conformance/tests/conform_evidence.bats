@@ -230,9 +230,9 @@ PYTHON
     two_outcomes
     echo 'violates errors/no-msdb' >known.txt
     conform --impl "$drops" --cases corpus --update-known known.txt
-    conform --impl "$router" --timelines --update-known known.txt
+    conform --impl "$router" --timelines --no-derived --update-known known.txt
     run -0 conform --impl "$drops" --cases corpus --known known.txt
-    run -0 conform --impl "$router" --timelines --known known.txt
+    run -0 conform --impl "$router" --timelines --no-derived --known known.txt
     run -0 conform --impl "$drops" --errors --filter errors/no-msdb --known known.txt
 }
 

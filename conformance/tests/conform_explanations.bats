@@ -104,7 +104,7 @@ listed_in_html() { grep -oE '<div id="[^"]+' "$1" | cut -d '"' -f 2 | paste -sd 
     local suite
     for suite in --no-derived --timelines; do
         "$SSBROUTE" cases "$suite" --filter '*forward*' >cases.jsonl
-        conform "$suite" --filter '*forward*' --impl "'$SSBROUTE' serve --sample 1" --report tap=built-in.tap
+        conform "$suite" --no-derived --filter '*forward*' --impl "'$SSBROUTE' serve --sample 1" --report tap=built-in.tap
         conform "$suite" --cases cases.jsonl --impl "'$SSBROUTE' serve --sample 1" --report tap=read.tap
         diff built-in.tap read.tap
     done

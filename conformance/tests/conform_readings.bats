@@ -24,7 +24,7 @@ passes_with_readings() {
     shift
     declare_settled "$@"
     for suite in --no-derived --timelines; do
-        run -0 conform "$suite" --profile settled.json --impl "'$SSBROUTE' serve $options ${*/#/--reading }"
+        run -0 conform "$suite" --no-derived --profile settled.json --impl "'$SSBROUTE' serve $options ${*/#/--reading }"
         sed -nE 's/^  (.*): (.*), not the preferred answer.*/\1=\2/p' <<<"$output"
     done >inferred
     diff <(printf '%s\n' "$@" | sort) <(printf '%s\n' "$@" | sort -u - inferred)

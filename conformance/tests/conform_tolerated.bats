@@ -40,7 +40,7 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
 }
 
 @test "a timeline may be rejected only if it starts with the route of example 3" {
-    local rejecting=(--timelines --impl "$(always '{"error": "invalid route"}')")
+    local rejecting=(--timelines --no-derived --impl "$(always '{"error": "invalid route"}')")
     run -1 conform "${rejecting[@]}" --filter 'timelines/example-3-mirroring/*'
     shows ' ([0-9]+) cases?, \1 differs$'
     run -0 conform "${rejecting[@]}" --filter 'timelines/example-3-mirroring/*' --update-known known.txt

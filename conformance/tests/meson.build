@@ -6,6 +6,7 @@ conformance_command_tests = files(
     'conform.bats',
     'conform_deduplication.bats',
     'conform_derived.bats',
+    'conform_derived_timelines.bats',
     'conform_evidence.bats',
     'conform_exhaustive.bats',
     'conform_explanations.bats',

@@ -16,7 +16,7 @@ DIGESTS = Path(__file__).with_name("digests.txt")
 
 
 def outputs(program: str) -> Iterator[tuple[str, bytes]]:
-    for command in ("cases", "cases --timelines"):
+    for command in ("cases", "cases --timelines", "cases --timelines --derived"):
         yield command, subprocess.check_output([program, *command.split()])
     for command in ("fuzz --cases 500", "fuzz --optional --cases 500", "fuzz --timelines --cases 50"):
         with tempfile.TemporaryDirectory() as folder:

@@ -30,7 +30,7 @@ def claims(program: str) -> list[str]:
         f"{NUMBERS[len(files)]} files of rules, about {size} lines",
         f"{entries('routing.md')} rules and {entries('readings.md')} readings",
         f"{len(golden)} decisions ({len(lines('conform', '--list')):,} with derived and deduplication cases)",
-        f"{len(lines('conform', '--list', '--timelines'))} timelines",
+        f"{len(lines('conform', '--list', '--timelines', '--no-derived'))} timelines",
         f"{transcribed} decisions are transcribed",
     ]
 

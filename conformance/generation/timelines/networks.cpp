@@ -179,17 +179,22 @@ std::vector<Route> routes_of(Database const& database) {
     return routes;
 }
 
+void change_databases(Instance& instance, std::function<void(std::vector<Database>&)> const& change) {
+    InstanceParts parts{.message_forwarding = instance.message_forwarding(),
+                        .addresses = {instance.addresses().begin(), instance.addresses().end()},
+                        .databases = {instance.databases().begin(), instance.databases().end()}};
+    change(parts.databases);
+    instance = Instance::create(std::move(parts)).value();
+}
+
 void set_routes(TimelineParts& timeline, Endpoint const& table, std::vector<Route> const& routes) {
     Configuration const network(timeline.instances);
     for (InstanceNumber i = 0; i < timeline.instances.size(); ++i) {
         if (network.database({i, table.database}) != network.database(table)) continue;
-        auto& instance = timeline.instances[i].instance;
-        InstanceParts parts{.message_forwarding = instance.message_forwarding(),
-                            .addresses = {instance.addresses().begin(), instance.addresses().end()},
-                            .databases = {instance.databases().begin(), instance.databases().end()}};
-        for (auto& database : parts.databases)
-            if (database.name == table.database) database.routes = RoutingTable(routes);
-        instance = Instance::create(std::move(parts)).value();
+        change_databases(timeline.instances[i].instance, [&](std::vector<Database>& databases) {
+            for (auto& database : databases)
+                if (database.name == table.database) database.routes = RoutingTable(routes);
+        });
     }
 }
 

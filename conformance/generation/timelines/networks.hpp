@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "conformance/generation/drawing.hpp"
@@ -39,6 +40,7 @@ inline constexpr delivery::InstanceNumber at_c = 2;
 delivery::TimelineParts draw_network(Dice& dice, NetworkFocus focus = NetworkFocus::anything);
 
 std::vector<Route> routes_of(Database const& database);
+void change_databases(Instance& instance, std::function<void(std::vector<Database>&)> const& change);
 /// Replaces the routes in every copy of the database.
 void set_routes(delivery::TimelineParts& timeline, delivery::Endpoint const& table,
                 std::vector<Route> const& routes);

@@ -1,5 +1,7 @@
 #include <algorithm>
 #include <cstddef>
+#include <set>
+#include <string>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -70,9 +72,13 @@ public:
     }
 
     std::vector<Timeline> all() && {
-        for (auto i = parts_.events.size(); i-- > 0;)
-            add([&](TimelineParts& parts) { erase_at(parts.events, i); });
+        for (std::size_t i = 0; i < std::min(parts_.conversations.size(), most_parts); ++i)
+            keep_conversation(i);
+        remove_events();
         remove_unused_parts();
+        if (parts_.events.size() > most_parts) return std::move(variants_);
+        for (std::size_t i = 0; i < parts_.events.size(); ++i) remove_route_outage(i);
+        remove_databases();
         for (std::size_t i = 0; i < parts_.conversations.size(); ++i) simplify_conversation(i);
         for (std::size_t i = 0; i < parts_.instances.size(); ++i) simplify_routes(i);
         for (std::size_t i = 0; i < parts_.events.size(); ++i) simplify_event(i);
@@ -80,6 +86,9 @@ public:
     }
 
 private:
+    // Each variant copies the timeline, so one with more events than this gets only the coarse variants.
+    static constexpr std::size_t most_parts = 48;
+
     template <typename Change>
     void add(Change const& change) {
         auto parts = parts_;
@@ -92,10 +101,64 @@ private:
             variants_.push_back(std::move(*timeline));
     }
 
+    void keep_conversation(std::size_t kept) {
+        auto parts = parts_;
+        auto const removed = std::erase_if(parts.events, [&](Event const& event) {
+            auto const* send = std::get_if<SendMessage>(&event.kind);
+            return send != nullptr && send->conversation != kept;
+        });
+        if (removed > 0) add_if_valid(std::move(parts));
+    }
+
+    // Removes ever shorter runs of events, the last ones first.
+    void remove_events() {
+        auto const count = std::ssize(parts_.events);
+        for (auto length = std::max<std::ptrdiff_t>(count / 2, 1); length > 0; length /= 2) {
+            if (count / length > std::ptrdiff_t{most_parts}) break;
+            for (auto end = count; end >= length; end -= length)
+                add([&](TimelineParts& parts) {
+                    parts.events.erase(parts.events.begin() + (end - length), parts.events.begin() + end);
+                });
+        }
+    }
+
+    // A route cannot be created again unless it was dropped, so the two events go together.
+    void remove_route_outage(std::size_t first) {
+        auto const* dropped = std::get_if<RouteDropped>(&parts_.events[first].kind);
+        for (auto i = first; dropped != nullptr && i < parts_.events.size(); ++i) {
+            auto const* created = std::get_if<RouteCreated>(&parts_.events[i].kind);
+            if (created == nullptr || created->route.name != dropped->route ||
+                created->table.database != dropped->table.database)
+                continue;
+            add([&](TimelineParts& parts) {
+                erase_at(parts.events, i);
+                erase_at(parts.events, first);
+            });
+        }
+    }
+
+    // Removes each user database, with all of its copies.
+    void remove_databases() {
+        std::set<std::string> user_databases;
+        for (auto const& setup : parts_.instances)
+            for (auto const& database : setup.instance.databases()) user_databases.insert(database.name);
+        user_databases.erase("msdb");
+        for (auto const& name : user_databases)
+            add([&](TimelineParts& parts) {
+                auto const has_name = [&](auto const& one) { return one.name == name; };
+                for (auto& setup : parts.instances) {
+                    std::erase_if(setup.mirrored_databases, has_name);
+                    change_databases(setup.instance,
+                                     [&](auto& databases) { std::erase_if(databases, has_name); });
+                }
+            });
+    }
+
     void remove_unused_parts() {
-        for (std::size_t i = 0; i < parts_.conversations.size(); ++i)
-            if (auto parts = parts_; erase_unused(parts.conversations, i, conversation_references(parts)))
-                add_if_valid(std::move(parts));
+        auto used = parts_;
+        for (auto i = used.conversations.size(); i-- > 0;)
+            erase_unused(used.conversations, i, conversation_references(used));
+        if (used.conversations.size() < parts_.conversations.size()) add_if_valid(std::move(used));
         for (std::size_t i = 0; i < parts_.instances.size() && parts_.instances.size() > 1; ++i)
             if (auto parts = parts_; erase_unused(parts.instances, i, instance_references(parts)))
                 add_if_valid(std::move(parts));
@@ -130,8 +193,14 @@ private:
     // Moves an event to one second after its predecessor, and shifts the later events by the same amount.
     void simplify_event(std::size_t i) {
         auto const& event = parts_.events[i];
-        if (auto const* send = std::get_if<SendMessage>(&event.kind); send != nullptr && send->count)
+        if (auto const* send = std::get_if<SendMessage>(&event.kind); send != nullptr && send->count) {
+            auto const count = *send->count;
             add([&](TimelineParts& parts) { std::get<SendMessage>(parts.events[i].kind).count.reset(); });
+            for (auto fewer = count / 2; fewer > 0 && count > 2; fewer /= 2)
+                add([&](TimelineParts& parts) {
+                    std::get<SendMessage>(parts.events[i].kind).count = count - fewer;
+                });
+        }
         auto const earliest = i == 0 ? parts_.start : parts_.events[i - 1].at.after_seconds(1);
         auto const gap = event.at.unix_seconds() - earliest.unix_seconds();
         if (gap <= 0) return;

@@ -23,17 +23,21 @@ VISIBLE_TO_APPLICATIONS = [
 ]
 
 OWN_PARAMETERS = ["--parameters", '{"acknowledgements": "at-once", "resend_after": [4, 8, 16, 32, 64], "match_again_after": 60}']
-# README.md lists these. They show only without resends, or with an acknowledgement on command.
-HIDDEN_BY_OWN_PARAMETERS = [
-    "forwarder-holds-only-the-first-message", "forwarder-loses-replies", "forwarder-retries-without-a-ceiling",
-    "last-acknowledgement-pins", "refused-acknowledgement-counts", "acknowledges-after-the-end",
-]
+# With these parameters, the golden timelines miss each of these bugs, and the derived timelines of a state catch it.
+NEED_DERIVED_TIMELINES = {
+    "forwarder-holds-only-the-first-message": "held-at-forwarder", "forwarder-loses-replies": "held-at-forwarder",
+    "forwarder-retries-without-a-ceiling": "held-at-forwarder", "last-acknowledgement-pins": "outrun",
+    "refused-acknowledgement-counts": "outrun",
+}
+# README.md names this one. It changes only the handling of `acknowledge` events, which such a broker never gets.
+UNOBSERVABLE_WITH_OWN_PARAMETERS = "acknowledges-after-the-end"
 
 
-def conform(broker_options, *options):
+def conform(broker_options, *options, derived=False):
     """The exit status and the JSON report."""
-    command = [PROGRAM, "conform", "--timelines", "--impl", shlex.join(BROKER + broker_options), "--report", "json=-", *options]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=120)
+    command = [PROGRAM, "conform", "--timelines", "--derived" if derived else "--no-derived", "--impl", shlex.join(BROKER + broker_options),
+               "--report", "json=-", *options]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=600)
     assert done.returncode in (0, 1), done.stderr
     return done.returncode, json.loads(done.stdout)
 
@@ -110,6 +114,34 @@ class PermittedBrokers(unittest.TestCase):
         self.assertEqual(steps, [("two", "send"), ("shop", "pin"), ("one", "send"), ("shop", "refuse")])
 
 
+class PermittedBrokersOnDerivedTimelines(unittest.TestCase):
+    """Each broker but the plain one gets its own shard, to keep this test short."""
+
+    def assert_passes(self, options, shard, *verdicts):
+        status, report = conform(options, "--filter", "derived/*", "--shard", shard, derived=True)
+        self.assertEqual((status, cases_without(report, "conforms", *verdicts)), (0, []))
+
+    def test_the_example_conforms(self):
+        self.assert_passes([], "1/1")
+
+    def test_each_variation_conforms(self):
+        for number, name in enumerate(VARIATIONS, 1):
+            with self.subTest(name):
+                self.assert_passes(["--vary", name], f"{number}/{len(VARIATIONS)}")
+
+    def test_combined_variations_conform_at_both_levels_and_with_declared_parameters(self):
+        other_timers = ["--parameters", '{"resend_after": [7, 200], "match_again_after": 20, "forward_limit": 6}']
+        for seed in range(20):
+            options = [[], ["--deliveries-only"], OWN_PARAMETERS, other_timers][seed % 4]
+            with self.subTest(seed=seed):
+                self.assert_passes(["--vary-randomly", "--seed", str(seed), *options], f"{seed + 1}/20")
+
+    def test_each_reading_over_time_passes(self):
+        for number, (reading, (_, answer)) in enumerate(conversations.READINGS.items(), 1):
+            with self.subTest(reading):
+                self.assert_passes(["--reading", f"{reading}={answer}"], f"{number}/20", "contested")
+
+
 class RecordedHistories(unittest.TestCase):
     """After an outage, the retries of a backlog come in reverse order. The first message is in flight when the link fails."""
 
@@ -161,11 +193,13 @@ class PlantedBugs(unittest.TestCase):
     def test_the_readme_has_the_number_of_bugs(self):
         self.assertIn(f" {len(DEVIATIONS)} planted bugs", Path(__file__).with_name("README.md").read_text(encoding="utf-8"))
 
-    def test_declared_parameters_hide_only_the_listed_bugs(self):
-        for name in DEVIATIONS:
+    def test_declared_parameters_hide_no_observable_bug(self):
+        for name in DEVIATIONS.keys() - {UNOBSERVABLE_WITH_OWN_PARAMETERS}:
             with self.subTest(name):
-                _, report = conform([*OWN_PARAMETERS, "--deviate", name], "--max-failures", "2")
-                self.assertEqual(any(case.get("violated_rule") for case in report["cases"]), name not in HIDDEN_BY_OWN_PARAMETERS)
+                state = NEED_DERIVED_TIMELINES.get(name)
+                selection = ["--filter", f"derived/timelines/{state}/*"] if state else []
+                _, report = conform([*OWN_PARAMETERS, "--deviate", name], "--max-failures", "2", *selection, derived=bool(state))
+                self.assertTrue(any(case.get("violated_rule") for case in report["cases"]))
 
     def test_a_long_network_timeout_does_not_hide_lost_messages(self):
         for name in ("never-resends", "queue-lost-at-failover"):

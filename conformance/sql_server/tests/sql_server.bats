@@ -9,7 +9,7 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
     "$SSBROUTE" cases --timelines >timeline.jsonl
     ids='import json, sys; print(*(c["id"] for c in map(json.loads, sys.stdin) if c[sys.argv[1]] and c["permitted"]), sep="\n")'
     diff <(python3 -c "$ids" scenario <scenario.jsonl) <(conform --list | grep -v ^deduplication/)
-    diff <(python3 -c "$ids" timeline <timeline.jsonl) <(conform --list --timelines)
+    diff <(python3 -c "$ids" timeline <timeline.jsonl) <(conform --list --timelines --no-derived)
 }
 
 @test "the script states what is expected and why a case is skipped" {

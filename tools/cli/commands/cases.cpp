@@ -10,6 +10,7 @@
 #include "conformance/derived/request_json.hpp"
 #include "conformance/review/passages.hpp"
 #include "conformance/runner/runner.hpp"
+#include "conformance/runner/suite_timelines.hpp"
 #include "conformance/sql_server/suite_script.hpp"
 #include "conformance/verdicts/decision_verdict.hpp"
 #include "conformance/verdicts/evidence.hpp"
@@ -50,7 +51,8 @@ formats::OrderedJson flat_case(formats::GoldenCase const& golden) {
     return with_convention(conformance::convention_of(golden), std::move(flat));
 }
 
-formats::OrderedJson flat_case(formats::GoldenTimeline const& golden) {
+formats::OrderedJson flat_case(conformance::SuiteTimeline const& listed) {
+    auto const golden = listed.built();
     auto const report = conformance::TimelineCase(golden, {}).report();
     return with_convention(generation::convention_of(golden.timeline), {{"id", report.id},
                                                                         {"title", report.title},
@@ -89,13 +91,12 @@ Cases::Cases(CLI::App& program)
         ->type_name("FORMAT")
         ->check(CLI::IsMember({"jsonl", "tsql"}));
     command_->add_flag("--timelines", timelines_, "Print timelines instead of single decisions (jsonl)");
+    command_->add_flag_callback(
+        "--derived", [this] { derived_ = true; },
+        "Include the derived cases (default for decisions in jsonl)");
     command_
         ->add_flag_callback(
-            "--derived", [this] { derived_ = true; }, "Include the derived cases (default for jsonl)")
-        ->excludes("--timelines");
-    command_
-        ->add_flag_callback(
-            "--no-derived", [this] { derived_ = false; }, "Print only the golden cases (default for tsql)")
+            "--no-derived", [this] { derived_ = false; }, "Print only the golden cases (default otherwise)")
         ->excludes("--derived");
     command_->add_flag(
         "--instance-wide", instance_wide_,
@@ -122,7 +123,8 @@ ExitStatus Cases::run() const {
     if (cleanup_ || instance_wide_)
         return complain({cleanup_ ? "--cleanup" : "--instance-wide", "requires --format tsql"});
     if (timelines_)
-        return print_case_lines(matching_cases(formats::timelines_of(conformance::golden_corpus()), globs_));
+        return print_case_lines(matching_cases<conformance::SuiteTimeline>(
+            conformance::suite_timelines(derived_.value_or(false), globs_), globs_));
     return print_case_lines(decisions(true, conformance::candidates_for(globs_)));
 }
 

@@ -15,6 +15,7 @@
 #include <tuple>
 #include <type_traits>
 #include <utility>
+#include <variant>
 
 #include "cli/bundled.hpp"
 #include "cli/commands/conform_laws.hpp"
@@ -36,12 +37,14 @@
 #include "conformance/derived/derived_id.hpp"
 #include "conformance/derived/edition.hpp"
 #include "conformance/fingerprint.hpp"
+#include "conformance/fuzz/smallest_timeline.hpp"
 #include "conformance/reports/comparison.hpp"
 #include "conformance/review/passages.hpp"
 #include "conformance/runner/distribution.hpp"
 #include "conformance/runner/error_case.hpp"
 #include "conformance/runner/investigation.hpp"
 #include "conformance/runner/sampling.hpp"
+#include "conformance/runner/suite_timelines.hpp"
 #include "conformance/sql_server/judge.hpp"
 #include "formats/json/corpus.hpp"
 #include "formats/json/timelines/golden_timeline_json.hpp"
@@ -54,6 +57,7 @@ namespace {
 
 using conformance::ErrorCase;
 using conformance::Report;
+using conformance::SuiteTimeline;
 using formats::GoldenCase;
 using formats::GoldenTimeline;
 
@@ -68,6 +72,9 @@ std::vector<std::string> ids_of(std::vector<Case> const& corpus) {
 // All that there is to a case, as text.
 std::string text_of(GoldenCase const& one) { return formats::to_line(formats::write_flat(one)); }
 std::string text_of(GoldenTimeline const& one) { return one.id + one.timeline_json.dump(); }
+std::string text_of(SuiteTimeline const& one) {
+    return conformance::is_derived(one.id) ? one.id : text_of(one.built());
+}
 std::string text_of(ErrorCase const& one) { return one.id + one.scenario; }
 
 // The positions of the cases that filters and shards select from.
@@ -109,6 +116,17 @@ std::unique_ptr<conformance::SuiteCase> suite_case(GoldenTimeline const& golden,
                                                        options.timing);
 }
 
+std::unique_ptr<conformance::SuiteCase> suite_case(SuiteTimeline const& listed,
+                                                   conformance::RunOptions const& options,
+                                                   ReportOptions const& /*reports*/) {
+    return std::visit(
+        [&](auto const& source) {
+            return std::make_unique<conformance::TimelineCase>(source, options.declared,
+                                                               options.conventions(), options.timing);
+        },
+        listed.source);
+}
+
 std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,
                                                    conformance::RunOptions const& /*options*/,
                                                    ReportOptions const& /*reports*/) {
@@ -131,11 +149,10 @@ Expected<std::vector<ErrorCase>> built_in_error_cases() {
 
 // Of all suites, because they can share one list of known failures.
 conformance::CaseIds built_in_ids(bool with_derived) {
-    auto const sources = conformance::golden_corpus();
     conformance::CaseIds all;
     for (auto const& ids :
          {conformance::built_in_decision_ids(with_derived), conformance::deduplication::case_ids(),
-          ids_of(formats::timelines_of(sources).value()), ids_of(built_in_error_cases().value())})
+          ids_of(conformance::suite_timelines(true)), ids_of(built_in_error_cases().value())})
         all.insert(ids.begin(), ids.end());
     return all;
 }
@@ -285,11 +302,12 @@ ExitStatus Conform::run_suite() const {
         return corpus ? run(*corpus) : stop(corpus.error());
     }
     if (deduplication_) return run(std::vector<GoldenCase>());
-    if (!timelines_ && paths_.empty())
+    if (timelines_ && paths_.empty())
+        return run(conformance::suite_timelines(derived_.value_or(true), globs_));
+    if (paths_.empty())
         return run(conformance::built_in_decisions(derived_.value_or(results_.empty() && !transcribed_),
                                                    conformance::candidates_for(globs_)));
-    auto const sources = paths_.empty() ? Expected<std::vector<formats::Source>>(conformance::golden_corpus())
-                                        : read_case_sources(paths_);
+    auto const sources = read_case_sources(paths_);
     if (!sources) return stop(sources.error());
     if (timelines_) {
         auto const corpus = formats::timeline_cases_of(*sources);
@@ -305,12 +323,11 @@ std::optional<Error> Conform::contradiction() const {
     for (auto const* name :
          {"--cases", "--timelines", "--errors", "--repeat", "--known", "--update-known", "--report"})
         if (exhaustive_ && command_->count(name) > 0) return Error{name, "cannot be used with --exhaustive"};
-    for (auto const* name : {"--cases", "--timelines", "--errors", "--exhaustive"})
+    for (auto const* name : {"--cases", "--errors", "--exhaustive"})
         if (derived_.value_or(false) && command_->count(name) > 0)
-            return Error{
-                "--derived",
-                fmt::format("cannot be used with {}, because only the built-in decisions have derived cases",
-                            name)};
+            return Error{"--derived", fmt::format("cannot be used with {}, because only the built-in "
+                                                  "decisions and timelines have derived cases",
+                                                  name)};
     if (timelines_ && errors_) return Error{"--errors", "cannot be used with --timelines"};
     if (errors_ && !paths_.empty())
         return Error{"--errors", "cannot be used with --cases, because its cases are built in"};
@@ -439,6 +456,8 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
 conformance::Summary Conform::diagnose(Report const& report, conformance::RunOptions const& options) const {
     auto summary = summarize(report);
     if (results_.empty()) conformance::investigate(summary, report, options, stop_on_interrupt());
+    if (timelines_ && paths_.empty())
+        summary.smallest_failure = conformance::smallest_timeline(report, options, stop_on_interrupt());
     if (auto& example = summary.smallest_failure)
         for (auto const& [case_id, command] : explain_commands(report, paths_, example->case_id))
             example->notes.push_back("To explain the whole case, run: " + command);
@@ -464,7 +483,7 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
     if (!lock && !is_interrupted()) return tl::unexpected(lock.error());
     auto known = known_failures();
     if (!known) return tl::unexpected(known.error());
-    bool const has_derived = (globs_.empty() || !paths_.empty()) &&
+    bool const has_derived = !timelines_ && (globs_.empty() || !paths_.empty()) &&
                              std::any_of(existing.begin(), existing.end(), conformance::is_derived);
     bool const may_list_derived =
         std::any_of(known->failures.begin(), known->failures.end(),

@@ -140,7 +140,7 @@ Expected<std::vector<NamedTimeline>> Simulate::timelines() const {
     bool const has_input = input_->is_given();
     if (!has_input && case_.empty())
         return tl::unexpected(Error{"TIMELINE", "no input; give a file or --case ID"});
-    auto timelines = has_input ? input_->timelines() : built_in_timelines();
+    auto timelines = has_input ? input_->timelines() : built_in_timelines(case_);
     if (!timelines || keep_cases(*timelines, &NamedTimeline::id, case_)) return timelines;
     auto const advice = group_suggestion(*timelines, &NamedTimeline::id, case_);
     return tl::unexpected(has_input ? no_case_in_files(case_, advice)

@@ -2,7 +2,9 @@
 
 #include <utility>
 
-#include "conformance/derived/built_in_cases.hpp"
+#include "cli/options/case_selection.hpp"
+#include "conformance/derived/derived_id.hpp"
+#include "conformance/runner/suite_timelines.hpp"
 #include "formats/json/object_reader.hpp"
 #include "formats/json/own_formats.hpp"
 #include "formats/json/timelines/golden_timeline_json.hpp"
@@ -47,8 +49,12 @@ Expected<std::vector<NamedTimeline>> timelines_in(formats::Source const& source,
     return named_timelines(std::move(*cases));
 }
 
-Expected<std::vector<NamedTimeline>> built_in_timelines() {
-    return formats::timelines_of(conformance::golden_corpus()).map(named_timelines);
+Expected<std::vector<NamedTimeline>> built_in_timelines(std::string const& wanted) {
+    auto listed = conformance::suite_timelines(wanted.starts_with(conformance::derived_prefix), {wanted});
+    keep_cases(listed, &conformance::SuiteTimeline::id, wanted);
+    std::vector<formats::GoldenTimeline> cases;
+    for (auto const& one : listed) cases.push_back(one.built());
+    return named_timelines(std::move(cases));
 }
 
 void TimelineFile::add_to(CLI::App& command, std::string const& what) {

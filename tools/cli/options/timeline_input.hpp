@@ -23,8 +23,9 @@ struct NamedTimeline {
 enum class GroupPart : std::uint8_t { cases, base };
 
 Expected<std::vector<NamedTimeline>> timelines_in(formats::Source const& source, GroupPart part);
-/// The golden timelines that are embedded in the program.
-Expected<std::vector<NamedTimeline>> built_in_timelines();
+/// The built-in timelines that `wanted` selects, or all if it selects none. They include the derived ones if
+/// it starts with `derived/`.
+Expected<std::vector<NamedTimeline>> built_in_timelines(std::string const& wanted);
 
 class TimelineInput {
 public:

@@ -90,7 +90,7 @@ std::string expected_steps_text(conformance::ExpectedSteps const& steps, Summary
 std::string smallest_failure_text(Report const& report, Summary const& summary, Styler style) {
     auto const& example = summary.smallest_failure;
     if (!example) return shape_table_text(report);
-    auto text = fmt::format("Smallest failing scenario, {} {}:\n{}\n    {}\n",
+    auto text = fmt::format("Smallest failing {}, {} {}:\n{}\n    {}\n", id(report.suite),
                             example->is_reduced ? "reduced from" : "from", printable(example->case_id),
                             indented(conformance::scenario_text(example->scenario)),
                             style(printable(example->explanation), Style::bold));

@@ -1,0 +1,191 @@
+#include "conformance/fuzz/smallest_timeline.hpp"
+
+#include <algorithm>
+#include <chrono>
+#include <fmt/format.h>
+#include <limits>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <tuple>
+#include <utility>
+#include <variant>
+#include <vector>
+
+#include "conformance/fuzz/subjects.hpp"
+#include "delivery/timeline/observation_words.hpp"
+#include "formats/json/timelines/timeline_json.hpp"
+
+namespace ssbroute::conformance {
+namespace {
+
+constexpr std::chrono::seconds time_for_shrinking{15};
+constexpr std::size_t most_steps_shown = 10;
+
+struct FailingTimeline {
+    FuzzedTimeline asked;
+    Judgement judgement;
+    // Up to the wrong step.
+    delivery::History steps;
+};
+
+delivery::History steps_before_failure(Response const& response, WrongStep wrong) {
+    delivery::History steps;
+    if (auto const* one = std::get_if<OneHistory>(&response)) steps = one->history;
+    if (auto const* all = std::get_if<AllHistories>(&response)) steps = all->histories.at(wrong.history);
+    if (wrong.step < steps.size())
+        steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(wrong.step) + 1, steps.end());
+    return steps;
+}
+
+class TimelineShrinker {
+public:
+    TimelineShrinker(CaseReport const& original, RunOptions const& options, Stop const& stop)
+        : original_(original), options_(options), stop_(stop) {
+        use_new_process();
+    }
+
+    void use_new_process() {
+        auto limits = options_.limits;
+        limits.faults_at_first = std::numeric_limits<std::size_t>::max();
+        process_.reset();
+        process_ =
+            std::make_unique<Implementation>(options_.command, std::move(limits), stop_, Subject::timeline);
+    }
+
+    // Nothing, unless the timeline fails in the same way as the original case.
+    std::optional<FailingTimeline> ask(FuzzedTimeline timeline) {
+        auto const answer = process_->ask(timeline.question());
+        if (answer && !*answer) return std::nullopt;  // stopped
+        auto const response = answer.map([](std::optional<Response> const& given) { return *given; });
+        auto judgement = timeline.assess(options_.declared, response, stop_).judgement;
+        if (judgement.verdict != original_.verdict ||
+            judgement.violated_rule != rule.value_or(judgement.violated_rule) ||
+            (judgement.some_reading_permits && !original_.some_reading_permits))
+            return std::nullopt;
+        auto steps = response && judgement.wrong_step ? steps_before_failure(*response, *judgement.wrong_step)
+                                                      : delivery::History();
+        return FailingTimeline{std::move(timeline), std::move(judgement), std::move(steps)};
+    }
+
+    // After a success, a pass continues at the same position, because the earlier variants have just failed.
+    template <typename Variants>
+    void shrink(FailingTimeline& failure, Variants const& variants_of) {
+        for (bool is_smaller = true; is_smaller;) {
+            is_smaller = false;
+            auto variants = variants_of(failure.asked);
+            for (std::size_t i = 0; i < variants.size() && has_time();) {
+                auto smaller = ask(std::move(variants[i]));
+                if (!smaller) {
+                    ++i;
+                    continue;
+                }
+                failure = std::move(*smaller);
+                variants = variants_of(failure.asked);
+                is_smaller = true;
+            }
+        }
+    }
+
+    // If set, a failure must break this rule.
+    std::optional<std::string_view> rule;
+
+private:
+    [[nodiscard]] bool has_time() const {
+        return !stop_.requested() && std::chrono::steady_clock::now() < deadline_;
+    }
+
+    CaseReport const& original_;
+    RunOptions const& options_;
+    Stop const& stop_;
+    std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::now() + time_for_shrinking;
+    std::unique_ptr<Implementation> process_;
+};
+
+// Shows a retry only if its result is new. A long history is narrowed to the messages that the explanation
+// names.
+std::vector<std::string> step_notes(FailingTimeline const& failure) {
+    auto const& steps = failure.steps;
+    bool const is_long = steps.size() > most_steps_shown;
+    std::vector<std::string> notes;
+    std::set<std::string> seen;
+    for (auto const& one : steps) {
+        auto const words = fmt::format("{} {}: {}", one.instance, one.message, step_in_words(one));
+        bool const is_named =
+            failure.judgement.explanation.find(" " + one.message + ":") != std::string::npos;
+        if (!is_long || (is_named && (seen.insert(words).second || &one == &steps.back())))
+            notes.push_back(fmt::format("  {} {}", one.at.text(), words));
+    }
+    if (notes.size() > most_steps_shown)
+        notes.erase(notes.begin(), notes.end() - std::ptrdiff_t{most_steps_shown});
+    if (!notes.empty())
+        notes.insert(
+            notes.begin(),
+            notes.size() == steps.size()
+                ? "The broker's steps up to the failure:"
+                : fmt::format("{} of the broker's {} steps up to the failure:", notes.size(), steps.size()));
+    return notes;
+}
+
+// A missing member means the same as a null or an empty list, and is shorter.
+void remove_empty_members(formats::OrderedJson& value) {
+    if (!value.is_structured()) return;
+    for (auto& part : value) remove_empty_members(part);
+    for (auto const* name :
+         {"remote_service_name", "broker_instance", "lifetime", "mirror_address", "routes"})
+        if (value.contains(name) && value[name].empty()) value.erase(name);
+}
+
+}  // namespace
+
+std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOptions const& options,
+                                                 Stop const& stop) {
+    namespace rows = generation::rows;
+    CaseReport const* original = nullptr;
+    rows::Row row;
+    std::tuple<Rank, rows::Load, std::size_t> smallest;
+    for (auto const& one : report.cases) {
+        // Each experiment with a timeout could take as long again.
+        if (!fails_a_rule(report, one) || one.verdict == Verdict::timeout) continue;
+        auto const found = rows::row_with_id(one.id);
+        if (!found) continue;
+        std::tuple const size(rank_of(one), std::max(found->load, rows::Load::few),
+                              one.question["events"].size());
+        if (original != nullptr && smallest <= size) continue;
+        original = &one;
+        row = *found;
+        smallest = size;
+    }
+    if (original == nullptr) return std::nullopt;
+
+    auto const of_row = [&](rows::Row const& one) {
+        return FuzzedTimeline::of_row(0, {one}, report.implementation.parameters, options.timing);
+    };
+    TimelineShrinker shrinker(*original, options, stop);
+    // One bug can break several rules, but a simpler row with another rule could also be a known failure.
+    if (!options.known.empty()) shrinker.rule = original->violated_rule;
+    auto failure = shrinker.ask(of_row(row));
+    if (!failure) return std::nullopt;
+    shrinker.shrink(*failure, [&](FuzzedTimeline const& timeline) {
+        std::vector<FuzzedTimeline> variants;
+        for (auto const& one : rows::simpler(timeline.origin->row)) variants.push_back(of_row(one));
+        return variants;
+    });
+    auto const id = id_of(failure->asked.origin->row);
+    failure->asked.origin.reset();
+    shrinker.rule = failure->judgement.violated_rule;
+    shrinker.shrink(*failure, [](FuzzedTimeline const& timeline) { return timeline.simpler(); });
+    // The variants shared a process, so the result could depend on the earlier ones.
+    shrinker.use_new_process();
+    failure = shrinker.ask(std::move(failure->asked));
+    if (!failure) return std::nullopt;
+
+    SmallestFailure result{original->id, formats::write_timeline(failure->asked.timeline),
+                           failure->judgement.explanation, true, step_notes(*failure)};
+    remove_empty_members(result.scenario);
+    result.notes.push_back("The simplest failing row, which --filter accepts: " + id);
+    return result;
+}
+
+}  // namespace ssbroute::conformance
