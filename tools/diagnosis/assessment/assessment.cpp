@@ -16,15 +16,6 @@
 namespace ssbroute::diagnosis {
 namespace {
 
-// A script that only sends says nothing about the services of its server.
-bool has_no_given_service(Server const& server) {
-    return !server.background.facts.describes_services &&
-           server.assumed(DoubtReason::services_assumed) != nullptr &&
-           !any_of(server.background.facts.databases, [](auto const& one) {
-               return !one.second.doubts.of(Object::service, DoubtReason::service_dropped).empty();
-           });
-}
-
 bool reports_missing_service(Conversation const& conversation) {
     auto const* status =
         conversation.transmission_status ? known_status(*conversation.transmission_status) : nullptr;
@@ -144,7 +135,8 @@ RoundTrip follow(Estate const& estate, Conversation const& conversation, Limits 
         for (auto& hop : walk.hops) {
             auto const& server = estate.server(hop.server);
             auto const& service = walk.message.to_service_name;
-            if (hop.ending == Ending::not_routed && has_no_given_service(server) &&
+            if (hop.ending == Ending::not_routed &&
+                estate.index().servers_without_services.contains(hop.server) &&
                 !reports_missing_service(conversation) &&
                 cause_of({estate, conversation, trip, walk, hop}).kind == Kind::service_missing)
                 hop.leave_undecided(service_gap_or(

@@ -194,7 +194,17 @@ void index_databases(ServerId id, Instance const& instance, EstateIndex& index) 
         index.forwarders.push_back(id);
 }
 
+// A script that only sends says nothing about the services of its server.
+bool has_no_given_service(Server const& server) {
+    return !server.background.facts.describes_services &&
+           server.assumed(DoubtReason::services_assumed) != nullptr &&
+           !any_of(server.background.facts.databases, [](auto const& one) {
+               return !one.second.doubts.of(Object::service, DoubtReason::service_dropped).empty();
+           });
+}
+
 void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
+    if (has_no_given_service(estate.server(id))) index.servers_without_services.insert(id);
     for (auto const& [name, facts] : estate.server(id).background.facts.databases) {
         if (!facts.doubts.of(Object::service).empty() || facts.broker.doubt() != nullptr)
             index.doubted_databases[id].push_back(name);

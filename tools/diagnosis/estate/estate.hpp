@@ -88,6 +88,8 @@ struct EstateIndex {
     std::map<ServerId, std::vector<std::string>> replicas_and_unread_databases = {};
     /// For each server, the databases that are known not to be online.
     std::map<ServerId, std::vector<std::string>> offline_databases = {};
+    /// The servers of which the input neither creates nor lists any service.
+    std::set<ServerId> servers_without_services = {};
     /// Servers that have forwarding enabled, or a network route in msdb.
     std::vector<ServerId> forwarders = {};
     HostNames hosts = {};
