@@ -584,7 +584,7 @@ public:
 private:
     std::optional<Violation> check_step(MessageKey key, InstanceNumber instance, Observation const& step) {
         if (!has_sender(key, instance, step)) assume_target(key, instance, step);
-        auto* message = find_or_add(key, instance, step.at);
+        auto* message = find_or_add(key, instance, step);
         if (message == nullptr) {
             if (rejects_reply(key, instance, step) && rejected_replies_.insert(key).second)
                 return std::nullopt;
@@ -619,15 +619,29 @@ private:
         return violation;
     }
 
-    // The sides that can have sent the message, if its first step is at that instance and time.
-    [[nodiscard]] auto senders_at(MessageKey key, InstanceNumber instance, UtcTime at) const {
+    // The sides that can have sent the message, if this is its first step.
+    [[nodiscard]] auto senders_for(MessageKey key, InstanceNumber instance, Observation const& step) const {
         auto [possible, is_certain, refused] = state_.senders(key);
         possible.insert(possible.end(), refused.begin(), refused.end());
         if (state_.chronology.send(key).sent_by == SentBy::target)
             std::erase_if(possible, [&](auto const& one) {
-                return !state_.may_be_at(one.first.database, instance, at);
+                return !state_.may_be_at(one.first.database, instance, step.at) &&
+                       !may_follow_local_hold(key, one.first.database, step);
             });
         return possible;
+    }
+
+    // A reply that is held within one instance needs no step, so its first may come after the sides part.
+    [[nodiscard]] bool may_follow_local_hold(MessageKey reply, DatabaseNumber target,
+                                             Observation const& step) const {
+        if (step.part == Part::message && step.kind != ObservationKind::deliver) return false;
+        auto const& time = state_.chronology;
+        auto const initiator = time.dialog(time.send(reply).conversation).initiator.database;
+        for (auto const at : retry_times(time, time.time_of(reply.event), step.at))
+            for (auto const view : time.views(at, reply.preceding_events()))
+                for (auto const host : time.hosts(target, view))
+                    if (time.hosts(initiator, view).contains(host)) return true;
+        return false;
     }
 
     // A target whose side has ended may reject a `send` event.
@@ -637,14 +651,14 @@ private:
     }
 
     [[nodiscard]] bool has_sender(MessageKey key, InstanceNumber instance, Observation const& step) const {
-        return state_.messages.contains(key) || !senders_at(key, instance, step.at).empty();
+        return state_.messages.contains(key) || !senders_for(key, instance, step).empty();
     }
 
-    MessageRecord* find_or_add(MessageKey key, InstanceNumber instance, UtcTime at) {
+    MessageRecord* find_or_add(MessageKey key, InstanceNumber instance, Observation const& step) {
         if (auto const found = state_.messages.find(key); found != state_.messages.end())
             return &found->second;
         MessageRecord* message = nullptr;
-        for (auto const& [sender, last] : senders_at(key, instance, at)) {
+        for (auto const& [sender, last] : senders_for(key, instance, step)) {
             if (message == nullptr) message = &state_.add_message(key, sender, last);
             if (sender.database != message->sender.database) guesses_.try_emplace(message->conversation, key);
         }

@@ -232,6 +232,27 @@ TEST_F(OldHoldTest, IsInferredOnlyIfAnOutageExcusesItsAcknowledgement) {
     EXPECT_EQ(pinned_at(400, {down(300, at_shop), up(390, at_shop)}), "2 ACK-1");
 }
 
+TEST_F(ValidatorTest, AReplyThatWasHeldLocallyWithoutAStepMovesWithTheInitiator) {
+    auto const return_by = [](Seconds when, Route const& back) {
+        return event(when, RouteAltered{{at_shop, "Parts"}, back});
+    };
+    auto const with_local_route = [&](Route const& local) {
+        set_up_local({route("Local")}, {send(0, "m"), return_by(2, route("Local").at(address_of("away"))),
+                                        send_reply(5, "r"), return_by(8, local), send_reply(10, "s"),
+                                        event(15, DatabaseMoved{{at_shop, "Shop"}, 1}),
+                                        return_by(15, route("Local").at(address_of("away")))});
+        parts.instances.push_back(instance("away", {}));
+        parts.events.insert(parts.events.begin(), down(0, 1));
+        parts.events.push_back(up(15, 1));
+        return verdict(
+            {step(0, "shop", "m", Kind::deliver, "Parts"), step(5, "shop", "r", Kind::unreachable, "away"),
+             step(20, "shop", "r", Kind::send, "away"), step(20, "away", "r", Kind::deliver, "Shop"),
+             step(20, "away", "s", Kind::deliver, "Shop")});
+    };
+    EXPECT_EQ(with_local_route(route("Local")), "permitted");
+    EXPECT_THAT(with_local_route(route("Local").at(address_of("away"))), StartsWith("4 "));
+}
+
 TEST_F(ValidatorTest, KeepsAnInferredArrivalOnlyIfItsTransactionCommits) {
     set_up_local({route("Local")}, {send(0, "m"), send(0, "n")});
     auto const timeline = Timeline::create(parts).value();
