@@ -12,7 +12,7 @@ from typing import Any
 
 from over_time import RUNS, event, head_office, identifier
 
-BURST = 3_000
+BURST = 5_000
 BROKER = Path(__file__).resolve().parents[1] / "conformance/implementations/python/broker.py"
 
 
@@ -31,8 +31,9 @@ def delayed_burst(count: int) -> dict[str, Any]:
     """A burst that waits for a route with an identifier, so that several readings apply."""
     table = {"instance": "branch0", "database": "Data"}
     route = {"name": "head", "remote_service_name": "head", "address": "TCP://head:4022", "broker_instance": identifier(0)}
-    return head_office(1, 1, [event(0, "route-dropped", **table, name="head"), event(5, "send", message="m", conversation="c0", count=count),
-                              event(20, "route-created", **table, route=route), event(320, "advance")])
+    return head_office(1, 1, [
+        event(0, "route-dropped", **table, name="head"), event(5, "send", message="m", conversation="c0", count=count),
+        event(20, "route-created", **table, route=route), event(320, "advance")])
 
 
 def burst_lines(program: Path, count: int = BURST) -> Iterator[tuple[str, float, float | None]]:
@@ -42,9 +43,10 @@ def burst_lines(program: Path, count: int = BURST) -> Iterator[tuple[str, float,
         recording, case = Path(folder, "recording.json"), Path(folder, "case.jsonl")
         recording.write_text(json.dumps({"timeline": timeline, "history": list(map(json.loads, steps.splitlines()))}), encoding="utf-8")
         case.write_text(json.dumps({"id": "own/burst", "timeline": timeline}) + "\n", encoding="utf-8")
-        for reply, options in (("a history", ["--sample", "1"]), ("a set with one member", [])):
-            conform = [program, "conform", "--timelines", "--cases", case, "--impl", shlex.join([str(program), "serve", *options])]
-            ratios = [own_and_child_seconds(conform)[0] / own_and_child_seconds([program, "check-history", recording])[0] for _ in range(RUNS)]
+        check = [program, "check-history", recording]
+        for reply, options in (("a history", "--sample 1"), ("a set with one member", "")):
+            conform = [program, "conform", "--timelines", "--cases", case, "--impl", f"{shlex.quote(str(program))} serve {options}"]
+            ratios = [own_and_child_seconds(conform)[0] / own_and_child_seconds(check)[0] for _ in range(RUNS)]
             yield f"conform / check-history, {count:,} messages as {reply}", statistics.median(ratios), 3
 
 

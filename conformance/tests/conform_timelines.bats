@@ -141,6 +141,27 @@ store_goes() { printf '{"at": "2026-01-01T00:00:00Z", "event": "instance-%s", "i
     shows 'incomplete at /history/'
 }
 
+@test "timelines: a long history must follow the readings that the short ones show" {
+    local name events
+    events='{"at": "2026-01-01T00:00:05Z", "event": "route-created", "instance": "shop", "database": "Shop", "route": '"$(to_port 1)"'},
+            {"at": "2026-01-01T00:00:10Z", "event": "send", "message": "n", "conversation": "c"}'
+    mkdir cases
+    for name in 1 2 101; do
+        own_timeline "" "$(burst "$name"), $events"
+        sed "s|\"group\": \"own\"|\"group\": \"own/$name\"|" own.json >"cases/$name.json"
+    done
+    cat >adapter.sh <<SH
+while read -r line; do
+    case \$line in *'"count":101'*) answer=\$1 ;; *) answer=matched-at-once ;; esac
+    printf '%s\n' "\$line" | ${SSBROUTE@Q} serve --sample 1 --reading delayed-conversation="\$answer"
+done
+SH
+    run -0 conform --timelines --cases cases --impl 'sh adapter.sh matched-at-once'
+    run -1 conform --timelines --cases cases --impl 'sh adapter.sh waits'
+    shows '^violates .*own/101'
+    shows 'contradicts delayed-conversation=matched-at-once'
+}
+
 @test "timelines: SIGTERM ends the judging of a large set of histories" {
     own_timeline "$(to_port 1), $(to_port 2)" "$(store_goes down), $(burst 200), $(store_goes up)"
     cat >adapter.sh <<SH

@@ -1,6 +1,9 @@
 #include "conformance/timelines/timeline_verdict.hpp"
 
+#include <cstddef>
 #include <gmock/gmock.h>
+#include <optional>
+#include <string>
 
 #include "formats/json/timelines/timeline_json.hpp"
 
@@ -76,6 +79,56 @@ TEST(TimelineVerdict, AViolationIsToldWithItsPlaceAndWhatIsPermittedThere) {
     auto const of_all = judge(golden(), AllHistories{{drops, expires, acknowledges}});
     EXPECT_EQ(of_all.verdict, Verdict::violates);
     EXPECT_THAT(of_all.explanation, HasSubstr("not permitted at /histories/2/0"));
+}
+
+// Messages wait for a route from second 0. The next one is delayed only under delayed-conversation=waits.
+class ReadingEvidence : public testing::Test {
+public:
+    void set_up(int waiting, ObservationKind next) {
+        auto json = formats::parse_json(delayed_message).value();
+        json["conversations"][0]["to_service_name"] = "Orders";
+        auto& events = json["events"];
+        events[0]["count"] = waiting;
+        events.push_back(formats::parse_json(R"({"at": "2026-01-01T00:00:05Z", "event": "route-created",
+            "instance": "here", "database": "Shop", "route": {"name": "Out", "address": "LOCAL"}})")
+                             .value());
+        events.push_back(
+            {{"at", "2026-01-01T00:00:10Z"}, {"event", "send"}, {"message", "n"}, {"conversation", "c1"}});
+        own.timeline = formats::read_timeline(json).value();
+        own.permitted.clear();
+        own.otherwise.clear();
+        reply.history.assign(static_cast<std::size_t>(waiting), only(ObservationKind::delay).front());
+        int number = 0;
+        for (auto& step : reply.history) step.message += "-" + std::to_string(++number);
+        reply.history.push_back({own.timeline.end(), "here", "n", delivery::Part::message, next});
+        if (next == ObservationKind::hold) reply.history.back().object = "Shop";
+    }
+
+    formats::GoldenTimeline own = golden();
+    OneHistory reply;
+    Answers at_once = bit(delivery::ReadingOverTime::delayed_conversation);
+};
+
+TEST_F(ReadingEvidence, ComesWithTheVerdictOnAShortHistory) {
+    set_up(99, ObservationKind::delay);
+    EXPECT_EQ(judge(own, reply).evidence, (Evidence{at_once, {0}}));
+}
+
+TEST_F(ReadingEvidence, IsInferredFromALongHistoryOnlyIfOtherAnswersRejectIt) {
+    set_up(100, ObservationKind::delay);
+    auto const judgement = judge(own, reply);
+    EXPECT_EQ(judgement.verdict, Verdict::conforms);
+    EXPECT_EQ(judgement.evidence, std::nullopt);
+    EXPECT_EQ(evidence_against(bit(delivery::ReadingOverTime::both_claim), own.timeline, reply, {}),
+              std::nullopt);
+    EXPECT_EQ(evidence_against(at_once, own.timeline, reply, {}), (Evidence{at_once, {0}}));
+}
+
+TEST_F(ReadingEvidence, ComesWithTheVerdictOnALongContestedHistory) {
+    set_up(100, ObservationKind::hold);
+    auto const judgement = judge(own, reply);
+    EXPECT_EQ(judgement.verdict, Verdict::contested);
+    EXPECT_EQ(judgement.evidence, (Evidence{at_once, {at_once}}));
 }
 
 TEST(TimelineVerdict, NoHistoryIsNoViolation) {

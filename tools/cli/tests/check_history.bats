@@ -42,6 +42,17 @@ JSON
     done
 }
 
+@test "a recording that ends before an acknowledgement is due is inconclusive" {
+    local acknowledge='{"at": "2026-01-01T00:00:10Z", "event": "acknowledge", "message": "m1"}'
+    record "$(send 00:10), $acknowledge" "$(sent 00:10), $(received 00:10)"
+    run -1 ssbroute check-history recording.json
+    # The event at 10 seconds, 90 more, and the tolerance.
+    contains inconclusive 'whether m1 is acknowledged; record until 2026-01-01T00:01:41Z'
+    record "$(send 00:10), $acknowledge, $(advance 01:41)" "$(sent 00:10), $(received 00:10)"
+    run -1 ssbroute check-history recording.json
+    contains incomplete 'an acknowledgement was due'
+}
+
 @test "a recording without messages is inconclusive" {
     record "$(advance 10:00)" ""
     run -1 ssbroute check-history recording.json
