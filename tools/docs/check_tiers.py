@@ -31,6 +31,21 @@ def cycle() -> list[str]:
     return []
 
 
+def text_searches() -> list[str]:
+    """The files of the T-SQL reader that search text, although only the grammar may decide what it means."""
+    reader = Path("tools/diagnosis/import/tsql")
+    # These split a script into batches, choose what to parse, or add remarks and doubts.
+    allowed = {"broker_text", "liquibase", "markdown", "outline", "parse", "prose", "run_script", "sqlcmd"}
+    searches = {reader / "broker_text.hpp"}
+    if not any(header in searches for _, header in includes):
+        return ["nothing includes broker_text.hpp"]
+    while more := {file for file, header in includes if header in searches} - searches:
+        searches |= more
+    word_search = re.compile(r'\.(r?find|contains)\("[^"\\]*[A-Za-z]{2}|<regex>|std::search')
+    return [file.name for file in files if file.parent == ROOT / reader and file.stem not in allowed
+            and (file.relative_to(ROOT) in searches or word_search.search(file.read_text(encoding="utf-8")))]
+
+
 problems = {
     "every tier has includes": [tier for tier in TIERS if not any(file.parts[0] == tier for file, _ in includes)],
     "no tier includes a later one": [f"{file} includes {header}" for file, header in includes
@@ -38,6 +53,7 @@ problems = {
     "only the diagnosis includes the diagnosis": [f"{file} includes {header}" for file, header in includes
                                                   if "diagnosis" in header.parts and "diagnosis" not in file.parts],
     "no sibling folders include each other": cycle(),
+    "the T-SQL interpreter and builders search no text": text_searches(),
 }
 print(f"1..{len(problems)}")
 for rule, found in problems.items():

@@ -30,6 +30,7 @@
 #include "diagnosis/import/sets/undone_scripts.hpp"
 #include "diagnosis/import/tsql/dialogs.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
+#include "diagnosis/import/tsql/outline.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/message_age.hpp"
 #include "formats/json/scenario_json.hpp"
@@ -333,7 +334,7 @@ bool Importer::is_created_later(std::string const& name) {
         for (auto const& input : unread_)
             if (auto const* script = std::get_if<ScriptText>(&input.content);
                 script != nullptr && !input.is_unrelated)
-                for (auto& created : created_queues_and_contracts(script->text))
+                for (auto& created : created_objects(script->text))
                     (*last_creators_)[std::move(created)] = &input;
     }
     auto const found = last_creators_->find(ascii::lower(name));

@@ -60,8 +60,12 @@ TEST(ScriptFacts, ServicesFollowTheirQueuesAndContracts) {
         is_known_to_be(service("ALTER QUEUE Q WITH ACTIVATION (STATUS = OFF)").is_queue_enabled, true));
     EXPECT_TRUE(
         is_known_to_be(service("USE master ALTER QUEUE Sales..Q WITH STATUS = OFF").is_queue_enabled, false));
-    EXPECT_FALSE(service("ALTER SERVICE S ON QUEUE other.Q").is_queue_enabled);
-    EXPECT_THAT(service("ALTER SERVICE S (ADD CONTRACT D, DROP CONTRACT C)").contracts.value().value,
+    EXPECT_TRUE(is_known_to_be(
+        service("CREATE QUEUE other.Q WITH STATUS = OFF ALTER SERVICE S ON QUEUE other.Q").is_queue_enabled,
+        false));
+    EXPECT_THAT(service("CREATE CONTRACT D ALTER SERVICE S (ADD CONTRACT D, DROP CONTRACT C)")
+                    .contracts.value()
+                    .value,
                 ElementsAre("D"));
 }
 

@@ -1,4 +1,4 @@
-// The services that SQL Server creates in every database.
+// The services, contracts and queues that SQL Server creates in every database.
 #pragma once
 
 #include <algorithm>
@@ -20,6 +20,20 @@ inline constexpr std::string_view query_notification_service = built_in_services
 inline bool is_built_in(ServiceName const& service) {
     return std::find(built_in_services.begin(), built_in_services.end(), service.text()) !=
            built_in_services.end();
+}
+
+inline bool is_built_in_contract(std::string_view contract) {
+    return contract == "DEFAULT" ||
+           contract == "http://schemas.microsoft.com/SQL/Notifications/PostEventNotification" ||
+           contract == "http://schemas.microsoft.com/SQL/Notifications/PostQueryNotification" ||
+           contract == "http://schemas.microsoft.com/SQL/ServiceBroker/BrokerConfigurationNotice" ||
+           contract == "http://schemas.microsoft.com/SQL/ServiceBroker/ServiceEcho" ||
+           contract == "http://schemas.microsoft.com/SQL/ServiceBroker/ServiceDiagnostic";
+}
+
+inline bool is_built_in_queue(std::string_view lowercase_name) {
+    return lowercase_name == "eventnotificationerrorsqueue" ||
+           lowercase_name == "querynotificationerrorsqueue" || lowercase_name == "servicebrokerqueue";
 }
 
 /// Whether SQL Server creates this service in msdb, for Database Mail or policies.

@@ -19,6 +19,7 @@ enum class DoubtReason : std::uint8_t {
     timer_without_send,
     notification_repeated,
     skipped_teardown,
+    database_recreated,
     default_route_filtered,
     // Recorded by the importer, about an object that a message may lack.
     service_dropped,

@@ -34,6 +34,7 @@ script_properties = executable(
         'scripts/previews_test.cpp',
         'scripts/projects_test.cpp',
         'scripts/queues_test.cpp',
+        'scripts/reader_test.cpp',
         'scripts/saved_placeholders_test.cpp',
         'scripts/senders_test.cpp',
         'scripts/teardown_test.cpp',

@@ -30,9 +30,6 @@ enum class RemarkKind : std::uint8_t {
     undecodable,           ///< decoding has damaged a name or code
 };
 
-/// How the remark on a dialog with a run-time target begins.
-inline constexpr std::string_view dialog_not_evaluated = "dialog not evaluated: ";
-
 /// A remark on an input.
 struct Reported {
     Place place;

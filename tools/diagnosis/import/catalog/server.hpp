@@ -85,6 +85,10 @@ struct Sender {
     bool is_replaced = false;
     /// As in DialogFacts.
     std::optional<Doubt> doubt = {};
+    /// The service and broker identifier of an event notification, as written.
+    std::string target = {};
+    /// Its script's teardown would remove it, but was skipped.
+    bool is_torn_down = false;
 };
 
 /// A change in a script's teardown that was not applied, so that the script's dialogs can be checked.

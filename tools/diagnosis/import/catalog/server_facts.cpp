@@ -41,6 +41,7 @@ std::optional<bool> Server::has_queue(std::string_view database, std::string_vie
     if ((!queues.empty() && queues.begin()->first.first.empty()) || entry->facts.doubts.has(Object::service))
         return std::nullopt;
     auto const name = ascii::lower(queue);
+    if (is_built_in_queue(name) && (schema.empty() || ascii::equal_without_case(schema, "dbo"))) return true;
     auto result = entry->has_exported_services ? std::nullopt : std::optional(false);
     for (auto one = queues.lower_bound({name, ""}); one != queues.end() && one->first.first == name; ++one) {
         if (!schema.empty() && !ascii::equal_without_case(one->first.second, schema)) continue;
@@ -104,7 +105,7 @@ void Server::create_contract(std::string_view database, std::string_view contrac
 bool Server::may_have_contract(std::string_view database, std::string const& contract) const {
     for (auto const& where : {ascii::lower(database), std::string()})
         if (contracts_.contains({where, contract}) || contracts_.contains({where, ""})) return true;
-    return contract == "DEFAULT" || contract.starts_with("http://schemas.microsoft.com/SQL/");
+    return is_built_in_contract(contract);
 }
 
 std::shared_ptr<Sender>& Server::sender(std::string_view database, std::string_view schema,

@@ -73,6 +73,8 @@ public:
 
     /// Numbers the scripts in the order in which they run.
     std::size_t start_script() { return ++scripts_; }
+    /// For a script with a teardown: each lowercase database of it that a later statement recreates.
+    std::map<std::string, Place>& recreated_after(std::size_t script) { return recreated_[script]; }
 
 private:
     Strictness strictness_;
@@ -85,6 +87,7 @@ private:
     unsigned stand_ins_ = 1;
     std::set<std::string> reserved_;
     std::size_t scripts_ = 0;
+    std::map<std::size_t, std::map<std::string, Place>> recreated_;
 };
 
 }  // namespace ssbroute::formats

@@ -4,13 +4,15 @@
 #include <array>
 #include <cstddef>
 
-#include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
-bool is_word_character(char c) { return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '_'; }
+// A word does not begin with a digit, so a number does not hide the keyword that follows it.
+bool is_word_character(char c, bool is_first) {
+    return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9' && !is_first) || c == '_';
+}
 
 // The lowercase words outside comments, each surrounded by single spaces. Strings are included, because they
 // may be dynamic SQL.
@@ -27,7 +29,7 @@ std::string words_of_code(std::string_view script) {
             at = std::min(text.find_first_of("\r\n", at), text.size());
         else if (!is_in_string && c == '/' && at < comments_end && text.substr(at, 2) == "/*")
             at = std::min(text.find("*/", at + 2), text.size()) + 1;
-        if (is_word_character(c) || c == ':')
+        if (is_word_character(c, words.back() == ' ') || c == ':')
             words += c;
         else if (words.back() != ' ')
             words += ' ';
@@ -92,17 +94,6 @@ bool has_phrase(std::string_view script, std::string_view words) { return has_an
 bool has_any_phrase(std::string_view script, std::initializer_list<std::string_view> phrases) {
     auto const words = words_of_code(script);
     return std::any_of(phrases.begin(), phrases.end(), [&](auto one) { return contains_words(words, one); });
-}
-
-std::vector<std::string> created_queues_and_contracts(std::string_view script) {
-    std::vector<std::string> names;
-    tsql::Tokens const tokens(script);
-    for (std::size_t at = 0; at < tokens.size(); ++at) {
-        if (!tokens.is(at, {"CREATE"}) || !tokens.is(at + 1, {"QUEUE", "CONTRACT"})) continue;
-        for (at += 2; tokens[at + 1] == ".";) at += 2;
-        names.push_back(ascii::lower(tokens.name(at)));
-    }
-    return names;
 }
 
 }  // namespace ssbroute::formats

@@ -4,7 +4,6 @@
 #include <initializer_list>
 #include <string>
 #include <string_view>
-#include <vector>
 
 namespace ssbroute::formats {
 
@@ -21,8 +20,5 @@ bool has_any_phrase(std::string_view script, std::initializer_list<std::string_v
 /// Like has_broker_statement, but also counts the views of broker objects and the settings that dialogs need.
 /// Only such text can raise a doubt about a database or object that it does not name.
 bool mentions_broker(std::string_view script);
-
-/// The lowercase names of the queues and contracts that a script in UTF-8 creates, apart from dynamic SQL.
-std::vector<std::string> created_queues_and_contracts(std::string_view script);
 
 }  // namespace ssbroute::formats

@@ -1,11 +1,9 @@
 // Determines which facts a statement can change. The interpreter decides whether the statement runs.
 #pragma once
 
-#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "diagnosis/import/catalog/change.hpp"
@@ -15,6 +13,13 @@ namespace ssbroute::formats {
 
 /// Empty if a part of the name is only known at run time.
 std::string known_name(std::string const& name);
+
+/// The endpoint belongs to no database, but an empty name in a Change means every database.
+inline constexpr auto server_level = "master";
+
+/// `service` is empty if the statement gives none.
+Change route_change(Action action, std::string const& database, std::string const& route,
+                    std::optional<std::string> const& service);
 
 /// The changes that a statement itself makes, excluding nested statements. `database` is the
 /// current database, or empty if that is only known at run time.
@@ -27,13 +32,6 @@ bool is_system_procedure(ProcedureCall const& call);
 Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> const& arguments,
                         std::string const& database);
 
-/// The renaming of the queue that a string such as `dbo.Inbox` names.
-Change queue_named(std::string_view name, std::string const& database);
-
-/// The changes that the unknown pieces of dynamic SQL can add. A piece is assumed to be a name or value if
-/// the preceding text requires one.
-Changes changes_in_unknown_pieces(std::string_view text, std::string const& database);
-
 /// Whether the statement itself changes a fact, or calls a system procedure that may.
 bool may_change_facts(Statement const& statement);
 
@@ -43,14 +41,11 @@ bool concerns_routing(std::vector<Statement> const& statements);
 /// Whether the statement itself is THROW, or RAISERROR with a severity that may be that of an error.
 bool raises_error(Statement const& statement);
 
-/// Whether the statement at `index` disables a queue or restricts a database, and a later one of the list
-/// reverses that before anything can skip it. The caller must rule out that an error skips it.
-bool is_temporary(std::vector<Statement> const& statements, std::size_t index, std::string const& database);
-
-/// The change of an IF without ELSE whose only statement changes one fact.
-std::optional<Change> only_change(If const& statement, std::string const& database);
+/// The change of an ALTER that switches a named queue or a mode of a named database, with lowercase names.
+std::optional<Change> switched_by(Statement const& statement, std::string const& database);
 
 /// A statement is cleanup if it, with its nested statements, only drops or disables things.
+/// Turning on the activation of a queue is setup.
 enum class Purpose : std::uint8_t { neutral, cleanup, setup };
 Purpose purpose_of(Statement const& statement);
 

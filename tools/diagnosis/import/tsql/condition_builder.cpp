@@ -1,11 +1,11 @@
 #include "diagnosis/import/tsql/condition_builder.hpp"
 
+#include <algorithm>
 #include <array>
 #include <cassert>
 #include <utility>
 
 #include "diagnosis/import/tsql/excerpt.hpp"
-#include "diagnosis/import/tsql/tokens.hpp"
 #include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
 
@@ -31,30 +31,41 @@ Condition always_true(Place const& place) {
     return {place, ComparisonOfValues{.left = one, .right = one}};
 }
 
-// The view that a name means; system views are in the schema sys, but for one that is as old as dbo.
+// `sys.routes`, in lowercase. The compatibility views can have any schema, and are given as `sys.NAME`.
+std::string view_name(std::vector<std::optional<Name>> const& parts) {
+    auto const name = ascii::lower(parts.back()->text);
+    if (name == "sysdatabases" || name == "sysobjects") return "sys." + name;
+    auto const schema = parts.size() >= 2 ? parts[parts.size() - 2] : std::nullopt;
+    return (schema ? ascii::lower(schema->text) : "") + "." + name;
+}
+
 std::optional<QueriedView> view(std::vector<std::optional<Name>> const& parts) {
-    struct Known {
-        std::string_view name;
-        QueriedView view;
-    };
-    constexpr std::array<Known, 10> known{{{"routes", QueriedView::routes},
-                                           {"services", QueriedView::services},
-                                           {"remote_service_bindings", QueriedView::bindings},
-                                           {"service_queues", QueriedView::queues},
-                                           {"objects", QueriedView::objects},
-                                           {"databases", QueriedView::databases},
-                                           {"endpoints", QueriedView::endpoints},
-                                           {"symmetric_keys", QueriedView::symmetric_keys},
-                                           {"service_contract_usages", QueriedView::contract_usages},
-                                           {"service_broker_endpoints", QueriedView::endpoints}}};
-    auto const& name = parts.back()->text;
+    using enum QueriedView;
+    constexpr auto known = std::to_array<std::pair<std::string_view, QueriedView>>(
+        {{"sys.routes", routes},
+         {"sys.services", services},
+         {"sys.remote_service_bindings", bindings},
+         {"sys.service_queues", queues},
+         {"sys.objects", objects},
+         {"sys.databases", databases},
+         {"sys.sysdatabases", databases},
+         {"sys.endpoints", endpoints},
+         {"sys.service_broker_endpoints", endpoints},
+         {"sys.symmetric_keys", symmetric_keys},
+         {"sys.service_contract_usages", contract_usages},
+         {"sys.sysobjects", modules},
+         {"sys.all_objects", modules},
+         {"sys.sql_modules", modules},
+         {"sys.procedures", procedures},
+         {"information_schema.routines", procedures},
+         {"sys.triggers", triggers},
+         {"sys.server_triggers", triggers},
+         {"sys.event_notifications", notifications},
+         {"sys.server_event_notifications", server_notifications}});
     if (parts.size() > 3) return std::nullopt;  // of another server
-    if (ascii::equal_without_case(name, "sysdatabases")) return QueriedView::databases;
-    if (parts.size() < 2) return std::nullopt;
-    auto const& schema = parts[parts.size() - 2];
-    if (!schema || !ascii::equal_without_case(schema->text, "sys")) return std::nullopt;
-    for (auto const& candidate : known)
-        if (ascii::equal_without_case(candidate.name, name)) return candidate.view;
+    auto const wanted = view_name(parts);
+    for (auto const& [name, found] : known)
+        if (name == wanted) return found;
     return std::nullopt;
 }
 
@@ -79,9 +90,7 @@ std::optional<bool> says_that_there_is(Kind comparison, std::string_view number)
 }
 
 // COUNT(column) skips the rows in which the column is NULL.
-bool counts_every_row(std::string_view call, CatalogueQuery const& query) {
-    Tokens const tokens(call);
-    auto const column = ascii::lower(tokens.name(2));
+bool counts_every_row(std::string const& column, CatalogueQuery const& query) {
     return column.empty() || column == "name" || column == "route_id" || column == "service_id" ||
            column == "database_id" || column == "object_id" || column == "endpoint_id" ||
            diagnosis::any_of(query.comparisons, [&](auto const& one) {
@@ -126,6 +135,20 @@ Condition ConditionBuilder::condition(Node const& node) const {
     return result;
 }
 
+ConditionInputs ConditionBuilder::inputs(Node const& condition) const {
+    ConditionInputs reads;
+    for (auto const& node : subtree(condition)) {
+        reads.variable |= node.kind == Kind::variable && !source_.text(node).starts_with("@@");
+        reads.catalog |= node.kind == Kind::object_id || node.kind == Kind::database_id ||
+                         node.kind == Kind::database_row || node.kind == Kind::endpoint_name;
+        if (node.kind != Kind::qualified_name) continue;
+        auto const name = view_name(source_.qualified_name(node));
+        (name.starts_with("sys.") || name.starts_with("information_schema.") ? reads.catalog : reads.table) =
+            true;
+    }
+    return reads;
+}
+
 Condition ConditionBuilder::understood(Node const& node) const {
     switch (node.kind) {
         case Kind::any_of: return several<AnyOf>(node);
@@ -142,6 +165,9 @@ Condition ConditionBuilder::understood(Node const& node) const {
             return opposite_if(!is_negated(node),
                                rows_exist(node, CatalogueQuery{QueriedView::objects, std::nullopt,
                                                                object_id(children(node).front())}));
+        case Kind::object_has_id:
+            return rows_exist(
+                node, CatalogueQuery{QueriedView::modules, std::nullopt, object_id(children(node).front())});
         case Kind::rows_compared: return rows_compared(node);
         case Kind::database_exists: return database_exists(node);
         case Kind::is_null: return is_null(node);
@@ -197,7 +223,7 @@ Condition ConditionBuilder::rows_compared(Node const& node) const {
     auto const& value = last_expression(node);
     if (auto const* const counted = children(rows).find(Kind::counted)) {
         auto const there_is = says_that_there_is(compared, source_.text(value));
-        if (!there_is || !counts_every_row(source_.text(*counted), *found)) return unknown(node);
+        if (!there_is || !counts_every_row(column(*counted), *found)) return unknown(node);
         return opposite_if(!*there_is, rows_exist(node, std::move(found)));
     }
     if (compared != Kind::equal && compared != Kind::not_equal) return unknown(node);
@@ -246,10 +272,20 @@ std::optional<CatalogueQuery> ConditionBuilder::query(Node const& node) const {
     if (parts.size() == 3 && is_of_a_database(*found)) result.database = parts.front();
     for (auto const& child : children(node)) {
         if (child.kind < Kind::row_equal || child.kind > Kind::row_like) continue;
+        bool const is_untracked = child.kind == Kind::row_in_schema || child.kind == Kind::row_with_property;
+        if (is_untracked && result.view < QueriedView::objects) return std::nullopt;
+        if (is_untracked) {
+            result.view = std::max(result.view, QueriedView::modules);
+            result.comparisons.push_back({child.kind == Kind::row_in_schema ? "schema" : "property",
+                                          Operator::equal,
+                                          {expressions_.expression(last_expression(child))}});
+            continue;
+        }
         if (auto const* const call = children(child).find(Kind::object_id)) {
-            if (child.kind != Kind::row_equal || column(children(child).front()) != "object_id")
+            auto const name = column(*children(child).find(Kind::column));
+            if (child.kind != Kind::row_equal || (name != "object_id" && result.view < QueriedView::modules))
                 return std::nullopt;
-            for (auto& one : object_id(*call)) result.comparisons.push_back(std::move(one));
+            for (auto& one : object_id(*call, name)) result.comparisons.push_back(std::move(one));
             continue;
         }
         auto comparison = row_comparison(child);
@@ -297,12 +333,12 @@ std::optional<CatalogueQuery::Comparison> ConditionBuilder::row_comparison(Node 
 }
 
 // OBJECT_ID(name, type), as comparisons of the columns of sys.objects.
-std::vector<CatalogueQuery::Comparison> ConditionBuilder::object_id(Node const& node) const {
+std::vector<CatalogueQuery::Comparison> ConditionBuilder::object_id(Node const& node,
+                                                                    std::string const& column) const {
     std::vector<CatalogueQuery::Comparison> comparisons;
     for (auto const& argument : children(node))
-        comparisons.push_back({comparisons.empty() ? "object_id" : "type",
-                               Operator::equal,
-                               {expressions_.expression(argument)}});
+        comparisons.push_back(
+            {comparisons.empty() ? column : "type", Operator::equal, {expressions_.expression(argument)}});
     return comparisons;
 }
 

@@ -13,6 +13,7 @@ public:
     explicit ConditionBuilder(SourceText source) : source_(source), expressions_(source) {}
 
     [[nodiscard]] Condition condition(Node const& node) const;
+    [[nodiscard]] ConditionInputs inputs(Node const& condition) const;
 
 private:
     template <typename Several>
@@ -31,7 +32,8 @@ private:
     /// Nothing: not one of the views that are known here, or not understood.
     [[nodiscard]] std::optional<CatalogueQuery> query(Node const& node) const;
     [[nodiscard]] std::optional<CatalogueQuery::Comparison> row_comparison(Node const& node) const;
-    [[nodiscard]] std::vector<CatalogueQuery::Comparison> object_id(Node const& node) const;
+    [[nodiscard]] std::vector<CatalogueQuery::Comparison> object_id(
+        Node const& node, std::string const& column = "object_id") const;
     [[nodiscard]] std::string column(Node const& node) const;
 
     SourceText source_;

@@ -41,14 +41,17 @@ void Dialogs::add(CreateEventNotification const& statement, Context context) {
         ServiceName("http://schemas.microsoft.com/SQL/Notifications/EventNotificationService"),
         {.source = MessageSource::event_notification,
          .contract = "http://schemas.microsoft.com/SQL/Notifications/PostEventNotification",
-         .notification = shown(statement.notification.text)},
+         .notification = shown(statement.notification.text),
+         .doubt = context.doubt},
         context);
 }
 
 // It is normal for a procedure to take its target as a parameter.
 void Dialogs::report_unknown(std::string_view what, Place const& place, Context const& context) {
-    remarks_.add(omission(place, context.sender ? Severity::note : Severity::warning,
-                          fmt::format("{}{} is only known at run time", dialog_not_evaluated, what)));
+    auto remark = omission(place, context.sender ? Severity::note : Severity::warning,
+                           fmt::format("dialog not evaluated: {} is only known at run time", what));
+    remark.kind = RemarkKind::dialog_not_evaluated;
+    remarks_.add(std::move(remark));
 }
 
 void Dialogs::add(Target const& target, std::string const& origin, std::optional<ServiceName> from_service,
@@ -74,8 +77,8 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
 
     bool const is_current = ascii::equal_without_case(broker.text, "CURRENT DATABASE");
     if (context.database == unnamed_database && (is_current || origin == unnamed_database))
-        for (auto& complaint : require_database(server, context.database))
-            remarks_.add({context.place, complaint.severity, std::move(complaint.message)});
+        for (auto const& complaint : require_database(server, context.database))
+            remarks_.add(complaint.at(context.place));
     std::optional<BrokerIdentifier> identifier;
     if (is_current)
         identifier = identifier_of(servers_, server, context.database, context.place, remarks_);

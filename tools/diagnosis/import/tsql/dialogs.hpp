@@ -31,6 +31,8 @@ public:
         Place const& place;
         /// The procedure, trigger or event notification that sends the message, if any.
         std::shared_ptr<Sender const> sender = {};
+        /// Why the statement may fail.
+        std::optional<Doubt> doubt = {};
     };
 
     Dialogs(Servers& servers, Remarks& remarks, std::size_t script)

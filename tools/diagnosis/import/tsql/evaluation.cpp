@@ -8,11 +8,12 @@
 #include <system_error>
 #include <utility>
 
-#include "diagnosis/import/tsql/classifier.hpp"
+#include "diagnosis/import/tsql/outline.hpp"
 #include "diagnosis/import/tsql/source_text.hpp"
 #include "diagnosis/import/tsql/text_length.hpp"
+#include "diagnosis/lookup.hpp"
+#include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
-#include "model/stand_in.hpp"
 #include "text/trim.hpp"
 #include "text/utf_8.hpp"
 #include "text/whole_number.hpp"
@@ -55,17 +56,17 @@ Value among(std::vector<std::string> texts) {
 }
 
 // Whether the text has a piece that only represents a name or an identifier that was not given.
-bool has_stand_in(std::string_view text) {
+bool has_stand_in(std::string_view text, Server const& server) {
     return text.find(unnamed_database) != std::string_view::npos ||
-           text.find(unnamed_endpoint) != std::string_view::npos || has_stand_in_identifier(text);
+           text.find(unnamed_endpoint) != std::string_view::npos || server.has_placeholder(text);
 }
 
 // Empty if the result depends on an unknown piece or a stand-in.
-std::optional<std::string> fitted(std::string text, tsql::TextType type) {
+std::optional<std::string> fitted(std::string text, tsql::TextType type, Server const& server) {
     if (text.size() <= type.length && !type.is_padded) return text;
     auto const length = tsql::SourceText::length(text);
     if (length == type.length || (length < type.length && !type.is_padded)) return text;
-    if (has_unknown_text(text) || has_stand_in(text)) return std::nullopt;
+    if (has_unknown_text(text) || has_stand_in(text, server)) return std::nullopt;
     text.resize(tsql::truncated(text, type.length).size());
     if (length < type.length) text.append(type.length - length, ' ');
     return text;
@@ -107,13 +108,12 @@ bool equal_texts(std::string_view a, std::string_view b, Case letters) {
 }
 
 // Where one of them is a number, the other is taken as one.
-Truth equal(Value const& a, Value const& b, Case letters) {
+Truth equal(Value const& a, Value const& b, Case letters, Server const& server) {
     using Kind = Value::Kind;
     if (a.kind == Kind::not_known || b.kind == Kind::not_known) return Truth::not_known;
     if (a.kind == Kind::null || b.kind == Kind::null) return Truth::null;
-    if (has_lost_characters(a.text) || has_lost_characters(b.text)) return Truth::not_known;
     // A stand-in is not empty, and is not the name of a system database.
-    if (has_stand_in(a.text) != has_stand_in(b.text))
+    if (has_stand_in(a.text, server) != has_stand_in(b.text, server))
         return a.text.empty() || b.text.empty() || is_system_database(a.text) || is_system_database(b.text)
                    ? Truth::no
                    : Truth::not_known;
@@ -136,20 +136,20 @@ Truth is_ordered(Value const& a, ComparisonOfValues::Operator comparison, Value 
 
 // Whether a row passes the comparison of one of its columns.
 Truth passes(Value const& cell, Comparison::Operator comparison, std::vector<Value> const& values,
-             Case letters) {
+             Case letters, Server const& server) {
     switch (comparison) {
         case Comparison::Operator::is_null:
             return cell.kind == Value::Kind::not_known ? Truth::not_known
                                                        : known(cell.kind == Value::Kind::null);
         case Comparison::Operator::is_not_null:
-            return negated(passes(cell, Comparison::Operator::is_null, values, letters));
+            return negated(passes(cell, Comparison::Operator::is_null, values, letters, server));
         case Comparison::Operator::not_equal:
-            return negated(passes(cell, Comparison::Operator::equal, values, letters));
+            return negated(passes(cell, Comparison::Operator::equal, values, letters, server));
         case Comparison::Operator::equal:
         case Comparison::Operator::one_of: break;
     }
     auto truth = Truth::no;
-    for (auto const& value : values) truth = either(truth, equal(cell, value, letters));
+    for (auto const& value : values) truth = either(truth, equal(cell, value, letters, server));
     return truth;
 }
 
@@ -167,20 +167,11 @@ Case letters_of(std::string_view column, QueriedView view) {
     return names_a_service ? Case::counts : Case::does_not_count;
 }
 
-Truth passes_all(std::vector<Wanted> const& wanted, QueriedView view, CellOf const& cell_of) {
-    auto truth = Truth::yes;
-    for (auto const& one : wanted)
-        truth = both(truth,
-                     passes(cell_of(one.column), one.comparison, one.values, letters_of(one.column, view)));
-    return truth;
-}
-
 // `column = 'text'`, which is looked up and not searched for.
 std::optional<std::string> wanted_name(std::vector<Wanted> const& wanted, std::string_view column = "name") {
     for (auto const& one : wanted) {
         bool const is_name = one.column == column && one.comparison == Comparison::Operator::equal;
-        if (is_name && one.values.size() == 1 && one.values.front().kind == Value::Kind::text &&
-            !has_lost_characters(one.values.front().text))
+        if (is_name && one.values.size() == 1 && one.values.front().kind == Value::Kind::text)
             return std::string(without_trailing_spaces(one.values.front().text));
     }
     return std::nullopt;
@@ -237,8 +228,8 @@ Value cell_of_endpoint(EndpointFacts const& endpoint, std::string_view column) {
 // Searches row by row, each of which costs work.
 class Search {
 public:
-    Search(std::vector<Wanted> const& wanted, QueriedView view, Work& work)
-        : wanted_(wanted), view_(view), work_(work) {}
+    Search(std::vector<Wanted> const& wanted, QueriedView view, Server const& server, Work& work)
+        : wanted_(wanted), view_(view), server_(server), work_(work) {}
 
     // Whether the search is over.
     bool row(CellOf const& cell_of) {
@@ -247,7 +238,11 @@ public:
             found_ = Truth::not_known;
             return true;
         }
-        found_ = either(found_, passes_all(wanted_, view_, cell_of));
+        auto truth = Truth::yes;
+        for (auto const& one : wanted_)
+            truth = both(truth, passes(cell_of(one.column), one.comparison, one.values,
+                                       letters_of(one.column, view_), server_));
+        found_ = either(found_, truth);
         return found_ == Truth::yes;
     }
     // Of EXISTS: there is a row, or there is none.
@@ -256,9 +251,43 @@ public:
 private:
     std::vector<Wanted> const& wanted_;
     QueriedView view_;
+    Server const& server_;
     Work& work_;
     Truth found_ = Truth::no;
 };
+
+bool lists_sender(QueriedView view, DropSender const& sender) {
+    using enum QueriedView;
+    if (sender.kind == DropSender::Kind::notification)
+        return view == (sender.is_of_server ? server_notifications : notifications);
+    return view == objects || view == modules ||
+           view == (sender.kind == DropSender::Kind::trigger ? triggers : procedures);
+}
+
+// Whether the row of a procedure, trigger or event notification has this value. `current` is the database in
+// which OBJECT_ID looks up names.
+bool sender_has(Supposition const& supposed, std::string const& current, std::string_view column,
+                std::string const& value) {
+    auto const& [schema, name, is_of_server, kind] = *supposed.sender;
+    auto const is = [&](std::string_view text) { return equal_texts(value, text, Case::does_not_count); };
+    bool const is_trigger = kind == DropSender::Kind::trigger;
+    if (column == "name" || column == "routine_name" || column == "specific_name") return is(name);
+    if (column == "schema" || column == "routine_schema" || column == "specific_schema") return is(schema);
+    if (column == "type" || column == "xtype") return is(is_trigger ? "TR" : "P");
+    if (column == "type_desc") return is(is_trigger ? "SQL_TRIGGER" : "SQL_STORED_PROCEDURE");
+    if (column == "routine_type") return is("PROCEDURE");
+    if (column == "property") return is(is_trigger ? "IsTrigger" : "IsProcedure");
+    // The parent of a trigger is not tracked.
+    if (is_trigger && column.starts_with("parent_")) return true;
+    if (column == "parent_class") return is_of_server ? is("100") : is(schema.empty() ? "0" : "1");
+    if (column == "parent_class_desc")
+        return is_of_server ? is("SERVER") : is(schema.empty() ? "DATABASE" : "OBJECT_OR_COLUMN");
+    auto const object = object_named(value, current);
+    if (!ascii::equal_without_case(object.database, supposed.database)) return false;
+    if (column == "parent_id") return Server::schema_of_notifications(object.schema, object.object) == schema;
+    return (column == "object_id" || column == "id") && ascii::equal_without_case(object.object, name) &&
+           ascii::equal_without_case(object.schema.empty() ? "dbo" : object.schema, schema);
+}
 
 std::vector<Wanted> evaluated(CatalogueQuery const& query, Evaluation& evaluation) {
     std::vector<Wanted> wanted;
@@ -299,15 +328,15 @@ Value one_of(Value const& first, Value const& second) {
     return result;
 }
 
-Value with_type(Value value, std::optional<tsql::TextType> type) {
+Value with_type(Value value, std::optional<tsql::TextType> type, Server const& server) {
     if (type && value.kind == Value::Kind::not_known) {
         for (auto& text : value.alternatives)
-            text = fitted(std::move(text), *type).value_or(std::string(unknown_text));
+            text = fitted(std::move(text), *type, server).value_or(std::string(unknown_text));
         value = among(std::move(value.alternatives));
     } else if (type && value.kind != Value::Kind::null) {
         // A number that is too long becomes `*`, or is an error.
         bool const overflows = value.kind == Value::Kind::number && value.text.size() > type->length;
-        auto text = overflows ? std::nullopt : fitted(std::move(value.text), *type);
+        auto text = overflows ? std::nullopt : fitted(std::move(value.text), *type, server);
         if (!text)
             value = {};
         else if (text->ends_with(' '))
@@ -364,6 +393,10 @@ Value Evaluation::value(Operand const& operand) {
             if (is_known_to_be(endpoint.exists, false)) return null_value();
             return text_value(endpoint.name ? std::string_view(endpoint.name->value) : unnamed_endpoint);
         }
+        case Operand::Kind::server_name: {
+            auto const& name = server_.facts().server_name;
+            return supposed_.has_exported_name && name ? text_value(name->value) : Value();
+        }
         case Operand::Kind::last_error: return session_.may_have_failed ? Value() : number_value(0);
         case Operand::Kind::transaction_count:
             return session_.open_transactions ? number_value(*session_.open_transactions) : Value();
@@ -375,7 +408,7 @@ Value Evaluation::value(Operand const& operand) {
         case Operand::Kind::first_not_null: return text_function(operand);
         case Operand::Kind::null_replacement: return null_replaced(operand.arguments);
         case Operand::Kind::conversion: {
-            auto converted = with_type(value(operand.arguments.front()), operand.type);
+            auto converted = with_type(value(operand.arguments.front()), operand.type, server_);
             if (converted.kind == Value::Kind::number) converted.kind = Value::Kind::text;
             return converted;
         }
@@ -388,9 +421,10 @@ Value Evaluation::value(Operand const& operand) {
 
 Value Evaluation::value(Expression const& expression) { return sum(expression.operands); }
 
-Value Evaluation::compared(Expression const& expression) {
-    auto result = value(expression);
-    return result.kind == Value::Kind::null && session_.has_legacy_nulls ? Value() : std::move(result);
+Value Evaluation::comparable(Value operand) const {
+    bool const is_unknown =
+        operand.kind == Value::Kind::null ? session_.has_legacy_nulls : has_lost_characters(operand.text);
+    return is_unknown ? Value() : std::move(operand);
 }
 
 Value Evaluation::sum(std::vector<Operand> const& operands, std::optional<tsql::TextType> type) {
@@ -458,7 +492,7 @@ Value Evaluation::text_function(Operand const& call) {
 Value Evaluation::null_replaced(std::vector<Operand> const& arguments) {
     auto first = value(arguments.front());
     if (first.kind == Value::Kind::text || first.kind == Value::Kind::number) return first;
-    auto replacement = with_type(value(arguments.back()), first.type);
+    auto replacement = with_type(value(arguments.back()), first.type, server_);
     if (first.kind == Value::Kind::not_known)
         return replacement.kind == Value::Kind::null ? first : one_of(first, replacement);
     // The length of a sum is not tracked.
@@ -475,7 +509,7 @@ Value Evaluation::quoted(std::vector<Operand> const& arguments) {
     if (delimiters.empty()) return utf_16_length(quote.text) == 1 ? null_value() : Value();
     if (!work_.take(name.size())) return {};
     if (name.kind != Value::Kind::not_known) {
-        auto const text = fitted(name.text, {tsql::sysname_length});
+        auto const text = fitted(name.text, {tsql::sysname_length}, server_);
         if (!text) return {};
         return text == name.text ? text_value(quoted_name(name.text, delimiters)) : null_value();
     }
@@ -495,7 +529,7 @@ Value Evaluation::spaces(Operand const& count) {
 
 std::optional<std::string> Evaluation::selected_database(Operand const& query) {
     if (!query.is_database_query()) return std::nullopt;
-    auto name = value(query.arguments.back());
+    auto name = comparable(value(query.arguments.back()));
     if (name.kind != Value::Kind::text) return std::nullopt;
     name.text.resize(without_trailing_spaces(name.text).size());
     bool const exists = query.kind == Operand::Kind::assumed_database_query ||
@@ -518,13 +552,13 @@ Value Evaluation::selected(Operand const& query) {
 Value Evaluation::replaced(std::vector<Operand> const& arguments) {
     if (arguments.size() != 3) return {};
     auto const original = value(arguments[0]);
-    auto const pattern = value(arguments[1]);
+    auto const pattern = comparable(value(arguments[1]));
     auto const replacement = value(arguments[2]);
     if (original.kind == Value::Kind::null || replacement.kind == Value::Kind::null) return null_value();
-    if (pattern.kind != Value::Kind::text || has_lost_characters(pattern.text)) return {};
+    if (pattern.kind != Value::Kind::text) return {};
     bool const may_match_identifier =
         pattern.text.find_first_not_of("0123456789abcdefABCDEF-") == std::string::npos;
-    if (may_match_identifier && has_stand_in_identifier(original.text)) return {};
+    if (may_match_identifier && server_.has_placeholder(original.text)) return {};
     std::vector<std::string> texts;
     for (auto const& text : original.possible_texts())
         for (auto const& piece : replacement.possible_texts())
@@ -568,6 +602,7 @@ Truth Evaluation::exists(Exists const& condition) {
 }
 
 Truth Evaluation::exists(CatalogueQuery const& query) {
+    if (supposed_.sender != nullptr) return exists_sender(query);
     bool const is_of_server = query.view == QueriedView::databases || query.view == QueriedView::endpoints;
     if (!is_of_server && (query.database ? has_unknown_text(query.database->text) : database_.empty()))
         return Truth::not_known;
@@ -581,23 +616,23 @@ Truth Evaluation::exists(CatalogueQuery const& query) {
         case QueriedView::contract_usages: return exists_contract_usage(query);
         case QueriedView::queues:
         case QueriedView::objects: return exists_queue(query);
+        default: return Truth::not_known;
     }
-    return Truth::not_known;
 }
 
 bool Evaluation::is_pending(Change const& route) const {
-    return pending_.aspect == Aspect::route && !route.object.empty() &&
-           ascii::equal_without_case(pending_.database, route.database) &&
-           ascii::equal_without_case(pending_.object, route.object);
+    return supposed_.due.aspect == Aspect::route && !route.object.empty() &&
+           ascii::equal_without_case(supposed_.due.database, route.database) &&
+           ascii::equal_without_case(supposed_.due.object, route.object);
 }
 
 Truth Evaluation::exists_route(CatalogueQuery const& query) {
     auto const database = database_of(query);
     auto const wanted = evaluated(query, *this);
     Change const subject{Aspect::route, Action::alters, database, wanted_name(wanted).value_or("")};
-    if (wanted.size() == 1 && is_pending(subject)) return known(pending_.action != Action::adds);
+    if (wanted.size() == 1 && is_pending(subject)) return known(supposed_.due.action != Action::adds);
     if (server_.is_object_in_doubt(subject)) return Truth::not_known;
-    Search search(wanted, query.view, work_);
+    Search search(wanted, query.view, server_, work_);
     auto const look_at = [&](Route const& route) {
         return search.row([&](std::string_view column) { return cell_of_route(route, column); });
     };
@@ -616,7 +651,7 @@ Truth Evaluation::exists_service(CatalogueQuery const& query) {
     if (server_.is_object_in_doubt(
             {Aspect::service, Action::alters, database, wanted_name(wanted).value_or("")}))
         return Truth::not_known;
-    Search search(wanted, query.view, work_);
+    Search search(wanted, query.view, server_, work_);
     auto const look_at = [&](ServiceName const& service) {
         return search.row(
             [&](std::string_view column) { return column == "name" ? text_value(service.text()) : Value{}; });
@@ -636,7 +671,7 @@ Truth Evaluation::exists_binding(CatalogueQuery const& query) {
     if (!server_.has_database(database)) return Truth::not_known;
     auto const& bound = server_.facts(database).bound_services;
     if (bound.doubt() != nullptr) return Truth::not_known;
-    Search search(wanted, query.view, work_);
+    Search search(wanted, query.view, server_, work_);
     server_.any_binding(database, wanted_name(wanted), [&](std::string_view name, std::string_view service) {
         return search.row([&](std::string_view column) {
             if (column == "name" && !name.empty()) return text_value(name);
@@ -649,10 +684,11 @@ Truth Evaluation::exists_binding(CatalogueQuery const& query) {
 
 Truth Evaluation::exists_database(CatalogueQuery const& query) {
     auto const wanted = evaluated(query, *this);
-    Search search(wanted, query.view, work_);
+    Search search(wanted, query.view, server_, work_);
     auto const look_at = [&](std::string const& database) {
-        return search.row(
-            [&](std::string_view column) { return cell_of_database(server_, database, column, pending_); });
+        return search.row([&](std::string_view column) {
+            return cell_of_database(server_, database, column, supposed_.due);
+        });
     };
     if (auto const name = wanted_name(wanted)) {
         if (server_.is_object_in_doubt({Aspect::database, Action::alters, *name})) return Truth::not_known;
@@ -666,7 +702,7 @@ Truth Evaluation::exists_database(CatalogueQuery const& query) {
 
 Truth Evaluation::exists_endpoint(CatalogueQuery const& query) {
     auto const wanted = evaluated(query, *this);
-    Search search(wanted, query.view, work_);
+    Search search(wanted, query.view, server_, work_);
     auto const& endpoint = server_.facts().endpoint;
     if (endpoint.exists.doubt() != nullptr) return Truth::not_known;
     if (endpoint.name || is_known_to_be(endpoint.exists, true))
@@ -679,7 +715,7 @@ Truth Evaluation::exists_endpoint(CatalogueQuery const& query) {
 Truth Evaluation::exists_queue(CatalogueQuery const& query) {
     auto const wanted = evaluated(query, *this);
     auto const full_name = wanted_name(wanted, "object_id");
-    auto const queue = full_name ? queue_named(*full_name, query.database ? query.database->text : database_)
+    auto const queue = full_name ? object_named(*full_name, query.database ? query.database->text : database_)
                                  : Change{.object = wanted_name(wanted).value_or("")};
     bool const is_queue =
         query.view == QueriedView::queues ||
@@ -690,7 +726,7 @@ Truth Evaluation::exists_queue(CatalogueQuery const& query) {
     auto const exists = server_.has_queue(full_name ? queue.database : current, queue.schema, queue.object);
     if (!exists.has_value()) return Truth::not_known;
     missed_rows_ |= !*exists && !server_.knows_queues_and_contracts(current);
-    Search search(wanted, query.view, work_);
+    Search search(wanted, query.view, server_, work_);
     if (*exists)
         search.row([&](std::string_view column) {
             if (column == "type") return text_value("SQ");
@@ -698,6 +734,24 @@ Truth Evaluation::exists_queue(CatalogueQuery const& query) {
             return column == "name" ? text_value(queue.object) : Value();
         });
     return search.found();
+}
+
+// True if the supposed sender is one of the rows. The others are not known.
+Truth Evaluation::exists_sender(CatalogueQuery const& query) {
+    auto const& database = query.database ? query.database->text : database_;
+    auto const wanted = evaluated(query, *this);
+    auto const passes_column = [&](Wanted const& one) {
+        return (one.comparison == Comparison::Operator::equal ||
+                one.comparison == Comparison::Operator::one_of) &&
+               diagnosis::any_of(one.values, [&](Value const& value) {
+                   return !value.text.empty() && sender_has(supposed_, database_, one.column, value.text);
+               });
+    };
+    bool const is_found =
+        lists_sender(query.view, *supposed_.sender) &&
+        (supposed_.sender->is_of_server || ascii::equal_without_case(database, supposed_.database)) &&
+        std::all_of(wanted.begin(), wanted.end(), passes_column);
+    return is_found ? Truth::yes : Truth::not_known;
 }
 
 // The master key is the only symmetric key that is tracked.
@@ -729,17 +783,17 @@ Truth Evaluation::compare(ComparisonOfValues const& comparison) {
     auto const left = compared(comparison.left);
     auto const right = compared(comparison.right);
     switch (comparison.comparison) {
-        case Operator::equal: return equal(left, right, Case::does_not_count);
-        case Operator::not_equal: return negated(equal(left, right, Case::does_not_count));
+        case Operator::equal: return equal(left, right, Case::does_not_count, server_);
+        case Operator::not_equal: return negated(equal(left, right, Case::does_not_count, server_));
         default: break;
     }
     if (left.kind == Value::Kind::not_known || right.kind == Value::Kind::not_known) return Truth::not_known;
     if (left.kind == Value::Kind::null || right.kind == Value::Kind::null) return Truth::null;
     if (comparison.comparison != Operator::like && comparison.comparison != Operator::not_like)
         return is_ordered(left, comparison.comparison, right);
-    if (has_stand_in(left.text) || has_stand_in(right.text) || right.text.find('[') != std::string::npos)
+    if (has_stand_in(left.text, server_) || has_stand_in(right.text, server_) ||
+        right.text.find('[') != std::string::npos)
         return Truth::not_known;
-    if (has_lost_characters(left.text) || has_lost_characters(right.text)) return Truth::not_known;
     if (!work_.take(left.text.size() * (right.text.size() + 1))) return Truth::not_known;
     auto const truth = known(is_like(ascii::lower(left.text), ascii::lower(right.text)));
     return comparison.comparison == Operator::like ? truth : negated(truth);
@@ -769,8 +823,8 @@ Truth Evaluation::truth(Condition const& condition) {
         }
         Truth operator()(Exists const& one) const { return self.exists(one); }
         Truth operator()(DatabaseExists const& one) const {
-            auto const name = self.value(one.database);
-            if (name.kind == Value::Kind::not_known ||
+            auto const name = self.compared(one.database);
+            if (name.kind == Value::Kind::not_known || self.supposed_.sender != nullptr ||
                 self.server_.is_object_in_doubt({Aspect::database, Action::alters, name.text}))
                 return Truth::not_known;
             return known(name.kind == Value::Kind::text &&
@@ -785,7 +839,7 @@ Truth Evaluation::truth(Condition const& condition) {
             std::vector<Value> values;
             for (auto const& value : one.values) values.push_back(self.compared(value));
             return passes(self.compared(one.value), Comparison::Operator::one_of, values,
-                          Case::does_not_count);
+                          Case::does_not_count, self.server_);
         }
         Truth operator()(ComparisonOfValues const& one) const { return self.compare(one); }
     };

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "diagnosis/import/catalog/server.hpp"
@@ -59,7 +60,7 @@ Value one_of(Value const& first, Value const& second);
 
 /// The value in a type, truncated or padded. It is unknown if that would change text with an unknown piece or
 /// a stand-in.
-Value with_type(Value value, std::optional<tsql::TextType> type);
+Value with_type(Value value, std::optional<tsql::TextType> type, Server const& server);
 
 /// Replaces each occurrence of the pattern, ignoring case. The result is incomplete if the work runs out.
 std::string with_replaced(std::string const& text, std::string const& pattern, std::string const& piece,
@@ -84,6 +85,19 @@ using Variables = std::unordered_map<std::string, Value>;
 /// Of a condition: as SQL knows it (null: as a comparison with NULL), or not known here.
 enum class Truth : std::uint8_t { no, yes, null, not_known };
 
+/// A hypothesis under which a condition is evaluated. If the condition holds under the hypothesis that a
+/// statement has something to do, the result is the same whether or not its branch runs.
+struct Supposition {
+    /// A database option has the opposite value, a route to create is missing, or one to alter or drop
+    /// exists.
+    Change due = {};
+    /// This object exists in `database`. Nothing else is known about the catalog.
+    DropSender const* sender = nullptr;
+    std::string database = {};
+    /// @@SERVERNAME is the name in the server's export.
+    bool has_exported_name = false;
+};
+
 /// Evaluates in the state that a server, a current database and variables are in.
 ///
 /// Texts are compared as under the server's default collation: without regard to case (ASCII) and to trailing
@@ -101,13 +115,11 @@ public:
     [[nodiscard]] Value executed_text(Expression const& expression) {
         return sum(expression.operands, tsql::TextType());
     }
-    /// The value as an operand of a comparison.
-    [[nodiscard]] Value compared(Expression const& expression);
+    /// The value as an operand of a comparison. Text with a lost character is unknown there.
+    [[nodiscard]] Value compared(Expression const& expression) { return comparable(value(expression)); }
     [[nodiscard]] Truth truth(Condition const& condition);
-    /// The same, supposing that the change is due: a database option has the opposite value, a route to
-    /// create is missing, or one to alter or drop exists.
-    [[nodiscard]] Truth truth_before(Change const& change, Condition const& condition) {
-        pending_ = change;
+    [[nodiscard]] Truth truth(Condition const& condition, Supposition supposition) {
+        supposed_ = std::move(supposition);
         return truth(condition);
     }
 
@@ -123,6 +135,7 @@ public:
 
 private:
     Value sum(std::vector<Operand> const& operands, std::optional<tsql::TextType> type = std::nullopt);
+    [[nodiscard]] Value comparable(Value operand) const;
     Value concatenated(Value left, Value const& right);
     Value text_function(Operand const& call);
     Value null_replaced(std::vector<Operand> const& arguments);
@@ -140,6 +153,7 @@ private:
     Truth exists_database(CatalogueQuery const& query);
     Truth exists_endpoint(CatalogueQuery const& query);
     Truth exists_queue(CatalogueQuery const& query);
+    Truth exists_sender(CatalogueQuery const& query);
     Truth exists_key(CatalogueQuery const& query);
     Truth exists_contract_usage(CatalogueQuery const& query);
     Truth compare(ComparisonOfValues const& comparison);
@@ -152,7 +166,7 @@ private:
     Variables const& variables_;
     Work& work_;
     SessionState session_;
-    Change pending_;
+    Supposition supposed_;
     Value row_identifier_;  // `service_broker_guid` in the innermost query
     std::vector<std::string> missed_;
     std::vector<std::string> assumed_;

@@ -145,6 +145,7 @@ private:
                 "message 7862: Service Broker endpoint '{}' already exists, and a server can have only one; "
                 "if this is for another server, use :connect, or a separate file and --instance",
                 shortened(endpoint.name->value)));
+            complaints_.back().kind = RemarkKind::object_exists;
             return false;
         }
         if (one.state != EndpointState::started)

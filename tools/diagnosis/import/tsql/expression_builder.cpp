@@ -7,7 +7,6 @@
 #include "diagnosis/import/tsql/condition_builder.hpp"
 #include "diagnosis/import/tsql/excerpt.hpp"
 #include "diagnosis/import/tsql/text_length.hpp"
-#include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 #include "text/utf_8.hpp"
 #include "text/whole_number.hpp"
@@ -22,9 +21,6 @@ bool has_identifier_column(std::vector<Operand> const& operands) {
                (!has_own_rows && has_identifier_column(one.arguments));
     });
 }
-
-// TOP 1 or TOP (1).
-bool is_one_row(Tokens const& limit) { return limit[0] == "1" || (limit.size() == 3 && limit[1] == "1"); }
 
 }  // namespace
 
@@ -45,6 +41,7 @@ Operand ExpressionBuilder::operand(Node const& node) const {
         case Kind::null: return {null, excerpt(text), std::move(place)};
         case Kind::current_database: return {current_database, excerpt(text), std::move(place)};
         case Kind::endpoint_name: return {endpoint_name, excerpt(text), std::move(place)};
+        case Kind::server_name: return {server_name, excerpt(text), std::move(place)};
         case Kind::character: return character(node, std::move(place));
         case Kind::identifier_column: return {identifier_column, excerpt(text), std::move(place)};
         case Kind::identifier_of: return identifier_query(node, std::move(place));
@@ -56,10 +53,23 @@ Operand ExpressionBuilder::operand(Node const& node) const {
                 return {last_error, std::string(text), std::move(place)};
             if (ascii::equal_without_case(text, "@@TRANCOUNT"))
                 return {transaction_count, std::string(text), std::move(place)};
-            // @@SERVERNAME and its like are functions.
+            // @@VERSION and its like are functions.
             return {text.substr(0, 2) == "@@" ? other : variable, std::string(text), std::move(place)};
         default: return {other, excerpt(text), std::move(place)};
     }
+}
+
+std::optional<TextType> ExpressionBuilder::text_type(Node const& type, std::size_t default_length) const {
+    constexpr std::size_t longest = 8000;
+    auto const parts = children(type);
+    if (parts.find(Kind::sysname_type) != nullptr) return TextType{sysname_length};
+    bool const is_padded = parts.find(Kind::padded_type) != nullptr;
+    if (!is_padded && parts.find(Kind::varying_type) == nullptr) return std::nullopt;
+    if (parts.find(Kind::max_length) != nullptr) return TextType();
+    auto const* const number = parts.find(Kind::number);
+    auto const length =
+        number != nullptr ? parse_whole_number<std::size_t>(source_.text(*number)) : default_length;
+    return length && *length <= longest ? std::optional(TextType{*length, is_padded}) : std::nullopt;
 }
 
 Operand ExpressionBuilder::database_query(Operand::Kind kind, Node const& select, Expression const& selected,
@@ -76,9 +86,8 @@ Operand ExpressionBuilder::database_query(Operand::Kind kind, Node const& select
 
 std::optional<Operand> ExpressionBuilder::known_database_query(Node const& select, Expression const& selected,
                                                                Node const& row) const {
-    auto const* const limit = children(select).find(Kind::row_limit);
-    if (limit != nullptr && !is_one_row(Tokens(source_.text(*limit)))) return std::nullopt;
-    if (!has_identifier_column(selected.operands)) return std::nullopt;
+    if (children(select).find(Kind::row_limit) != nullptr || !has_identifier_column(selected.operands))
+        return std::nullopt;
     return database_query(Operand::Kind::known_database_query, select, selected, row);
 }
 
@@ -86,16 +95,18 @@ std::optional<Operand> ExpressionBuilder::known_database_query(Node const& selec
 Operand ExpressionBuilder::identifier_query(Node const& node, Place place) const {
     auto const selected = expression(*children(node).find(Kind::expression));
     auto const& row = *children(node).find(Kind::database_row);
-    if (children(node).find(Kind::row_limit) == nullptr)
+    if (children(node).front().kind == Kind::expression)  // no TOP
         return database_query(Operand::Kind::assumed_database_query, node, selected, row);
     return known_database_query(node, selected, row)
         .value_or(Operand{Operand::Kind::other, excerpt(source_.text(node)), std::move(place)});
 }
 
 Operand ExpressionBuilder::text_function(Node const& node, Place place) const {
-    auto const function = ascii::lower(token_at(source_.text(), node.begin));
+    constexpr std::size_t default_length = 30;
+    auto const* const name = children(node).find(Kind::function);
+    auto const function = name != nullptr ? ascii::lower(source_.text(*name)) : "";
     Operand call{Operand::Kind::rows, excerpt(source_.text(node)), std::move(place)};
-    if (function == "cast" || function == "convert") call.kind = Operand::Kind::conversion;
+    if (children(node).find(Kind::type) != nullptr) call.kind = Operand::Kind::conversion;
     if (function == "coalesce") call.kind = Operand::Kind::first_not_null;
     if (function == "isnull") call.kind = Operand::Kind::null_replacement;
     if (function == "concat") call.kind = Operand::Kind::concatenation;
@@ -103,7 +114,7 @@ Operand ExpressionBuilder::text_function(Node const& node, Place place) const {
     if (function == "quotename") call.kind = Operand::Kind::quoted_name;
     if (function == "space") call.kind = Operand::Kind::spaces;
     for (auto const& child : children(node)) {
-        if (child.kind == Kind::type) call.type = type_in_conversion(source_.text(child));
+        if (child.kind == Kind::type) call.type = text_type(child, default_length);
         if (child.kind == Kind::expression)
             call.arguments.push_back({Operand::Kind::sum, "", call.place, expression(child).operands});
     }

@@ -1,6 +1,7 @@
 // Nodes of expressions, as expressions.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 
 #include "diagnosis/import/tsql/source_text.hpp"
@@ -14,6 +15,8 @@ public:
     [[nodiscard]] Expression expression(Node const& node) const;
     /// Of one operand; a name is a constant.
     [[nodiscard]] Operand operand(Node const& node) const;
+    /// Empty unless it is a character type. A declaration and a conversion have different default lengths.
+    [[nodiscard]] std::optional<TextType> text_type(Node const& type, std::size_t default_length) const;
     /// Binds the `service_broker_guid` in `selected` to the database of `row`. Empty if `selected` lacks that
     /// column, or if `select` has a TOP other than 1.
     [[nodiscard]] std::optional<Operand> known_database_query(Node const& select, Expression const& selected,

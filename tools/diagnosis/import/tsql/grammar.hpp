@@ -147,17 +147,6 @@ struct equals : symbol<'='> {};
 
 // Where statements begin and end.
 
-/// The reserved words that statements begin with.
-struct statement_words {
-    static constexpr auto all = std::to_array<std::string_view>(
-        {"add",       "alter",      "backup",      "begin",   "break",   "bulk",       "checkpoint",
-         "close",     "commit",     "continue",    "create",  "dbcc",    "deallocate", "declare",
-         "delete",    "deny",       "drop",        "exec",    "execute", "fetch",      "goto",
-         "grant",     "if",         "insert",      "kill",    "merge",   "open",       "print",
-         "raiserror", "readtext",   "reconfigure", "restore", "return",  "revert",     "revoke",
-         "rollback",  "save",       "select",      "set",     "setuser", "shutdown",   "truncate",
-         "update",    "updatetext", "use",         "waitfor", "while",   "writetext"});
-};
 struct label : seq<identifier, _, one<':'>, not_at<one<':'>>> {};
 /// These words can also be names, so the token after them decides.
 struct unreserved_beginning
@@ -165,10 +154,6 @@ struct unreserved_beginning
           seq<sor<word<"END">, word<"GET">, word<"MOVE">>, keyword<"CONVERSATION">>,
           seq<sor<word<"ENABLE">, word<"DISABLE">>, keyword<"TRIGGER">>,
           seq<sor<word<"RECEIVE">, word<"THROW">>, not_at<one<'(', '.', '=', '<', '>', '!'>>>> {};
-struct unreserved_words {
-    static constexpr auto all = std::to_array<std::string_view>(
-        {"disable", "enable", "end", "get", "move", "receive", "send", "throw"});
-};
 struct begins_statement : sor<keyword_among<statement_words>,
                               seq<at<keyword_among<unreserved_words>>, unreserved_beginning>, label> {};
 
@@ -183,28 +168,31 @@ struct end_of_list : at<end> {
     static constexpr std::string_view expected = "a comma or the end of the statement";
 };
 
-struct definition_of_module
-    : seq<sor<seq<word<"CREATE">, opt<word<"OR">, word<"ALTER">>>, word<"ALTER">>,
-          sor<word<"PROCEDURE">, word<"PROC">, word<"FUNCTION">, word<"TRIGGER">, word<"VIEW">>> {};
+struct procedure_word : node<Kind::procedure, sor<word<"PROCEDURE">, word<"PROC">>> {};
+struct module_words : sor<procedure_word, word<"TRIGGER">> {};
+struct definition_of_module : seq<sor<seq<word<"CREATE">, opt<word<"OR">, word<"ALTER">>>, word<"ALTER">>,
+                                  sor<module_words, word<"FUNCTION">, word<"VIEW">>> {};
 /// IF, but not that of DROP ... IF EXISTS name.
 struct if_word : seq<word<"IF">, not_at<keyword<"EXISTS">, _, pegtl::not_one<'('>>> {};
 struct assignment_operator : sor<one<'='>, seq<one<'+', '-', '*', '/', '%', '&', '^', '|'>, one<'='>>> {};
+struct number_one : seq<keyword<"1">, not_at<one<'.'>>, _> {};
+struct one_row : node<Kind::one_row, sor<number_one, seq<open_parenthesis, number_one, close_parenthesis>>> {
+};
 /// SELECT @v = ...
 struct select_of_variables
     : seq<word<"SELECT">, opt<word<"DISTINCT">>,
-          opt<word<"TOP">,
-              node<Kind::row_limit, sor<seq<open_parenthesis, token, close_parenthesis>, token>>>,
+          opt<word<"TOP">, sor<one_row, node<Kind::row_limit,
+                                             sor<seq<open_parenthesis, token, close_parenthesis>, token>>>>,
           at<any_variable, _, assignment_operator>> {};
 struct special_database
     : sor<seq<word<"SCOPED">, sor<keyword<"CREDENTIAL">, keyword<"CONFIGURATION">>>,
           seq<word<"AUDIT">, keyword<"SPECIFICATION">>, seq<word<"ENCRYPTION">, keyword<"KEY">>> {};
 template <Text Verb>
-struct verb_of_database : seq<word<Verb>, word<"DATABASE">, not_at<special_database>> {};
+struct verb_of_database : seq<word<Verb>, word_before_name<"DATABASE">, not_at<special_database>> {};
 /// Not that of SERVICE MASTER KEY.
 struct word_of_service : seq<word<"SERVICE">, not_at<keyword<"MASTER">, _, keyword<"KEY">>> {};
 struct execute_word : seq<sor<word<"EXECUTE">, word<"EXEC">>, not_at<keyword<"AS">>> {};
 
-struct module_words : sor<word<"PROCEDURE">, word<"PROC">, word<"TRIGGER">> {};
 struct notification_words : seq<word<"EVENT">, word<"NOTIFICATION">> {};
 struct cursor_word : seq<opt<word<"INSENSITIVE">>, opt<word<"SCROLL">>, word<"CURSOR">> {};
 struct master_key_words : seq<word<"MASTER">, word<"KEY">> {};
@@ -216,18 +204,24 @@ struct begins_setting
           seq<sor<word<"CREATE">, word<"ALTER">>,
               sor<keyword<"AVAILABILITY">, seq<word<"SCHEMA">, token, keyword<"TRANSFER">>>>> {};
 
-/// SET ANSI_NULLS OFF and the like, alone or in a list of options.
-struct null_option : sor<word<"ANSI_NULLS">, word<"ANSI_DEFAULTS">, word<"CONCAT_NULL_YIELDS_NULL">> {};
-struct legacy_nulls : node<Kind::legacy_nulls, word<"SET">, star<not_at<null_option>, token, comma>,
-                           null_option, star<comma, token>, word<"OFF">> {};
+struct tracked_options {
+    static constexpr auto all =
+        std::to_array<std::string_view>({"ansi_defaults", "ansi_nulls", "concat_null_yields_null",
+                                         "implicit_transactions", "noexec", "parseonly", "xact_abort"});
+};
+/// SET with a list of options, up to the first that matches.
+template <typename Option>
+struct sets : seq<word<"SET">, star<not_at<Option>, identifier, _, comma>, Option, _, not_at<one<'='>>> {};
+struct begins_options : sets<keyword_among<tracked_options>> {};
+struct send_words : seq<word<"SEND">, word<"ON">, word<"CONVERSATION">> {};
 
 /// The first of the first words of the statements below.
 struct recognised_words {
     static constexpr auto all = std::to_array<std::string_view>(
-        {"alter",    "backup", "begin",  "break",     "commit",  "continue", "create",
-         "declare",  "deny",   "drop",   "exec",      "execute", "fetch",    "goto",
-         "grant",    "if",     "insert", "raiserror", "restore", "return",   "revoke",
-         "rollback", "save",   "select", "set",       "update",  "use",      "while"});
+        {"alter",  "backup",    "begin",   "break",   "commit", "continue", "create", "declare",
+         "deny",   "drop",      "exec",    "execute", "fetch",  "goto",     "grant",  "if",
+         "insert", "raiserror", "restore", "return",  "revoke", "rollback", "save",   "select",
+         "send",   "set",       "update",  "use",     "while"});
 };
 /// The first words of the statements below.
 struct recognised_beginning
@@ -239,10 +233,8 @@ struct recognised_beginning
           verb_of_database<"ALTER">,
           seq<word<"DROP">, sor<keyword<"ROUTE">, keyword<"SERVICE">, keyword<"ENDPOINT">>>,
           verb_of_database<"DROP">, keyword<"USE">, keyword<"BEGIN">, if_word, keyword<"WHILE">,
-          seq<word<"DECLARE">, sor<one<'@'>, seq<token, cursor_word>>>,
-          seq<word<"SET">,
-              sor<one<'@'>, keyword<"NOEXEC">, keyword<"PARSEONLY">, keyword<"IMPLICIT_TRANSACTIONS">>>,
-          legacy_nulls, select_of_variables, keyword<"COMMIT">, keyword<"SAVE">,
+          seq<word<"DECLARE">, sor<one<'@'>, seq<token, cursor_word>>>, seq<word<"SET">, one<'@'>>,
+          begins_options, send_words, select_of_variables, keyword<"COMMIT">, keyword<"SAVE">,
           seq<word<"FETCH">, token, sor<keyword<"FROM">, keyword<"INTO">>>, execute_word, keyword<"RETURN">,
           keyword<"GOTO">, keyword<"BREAK">, keyword<"CONTINUE">, keyword<"ROLLBACK">, keyword<"RAISERROR">,
           seq<word<"GRANT">, not_at<keyword<"OPTION">>>, keyword<"DENY">, keyword<"REVOKE">,
@@ -279,7 +271,7 @@ struct omitted_name : node<Kind::omitted_name, at<one<'.'>>> {};
 struct qualified_name : node<Kind::qualified_name, name, star<period, star<omitted_name, period>, name>> {
     static constexpr std::string_view expected = "a name";
 };
-struct if_exists : node<Kind::if_exists, word<"IF">, word<"EXISTS">> {};
+struct if_exists : node<Kind::if_exists, word<"IF">, word_before_name<"EXISTS">> {};
 struct owner : name {
     static constexpr std::string_view expected = "the name of the owner";
 };
@@ -299,19 +291,27 @@ struct character : seq<node<Kind::character, sor<word<"NCHAR">, word<"CHAR">>, o
 struct simple_operand;
 struct simple_sum : node<Kind::expression, separated<with_unary_plus<simple_operand>, symbol<'+'>>> {};
 struct simple_argument : understood<simple_sum> {};
-struct quoted_name : seq<node<Kind::text_function, word<"QUOTENAME">, open_parenthesis, simple_argument,
+template <Text Letters>
+struct function : seq<node<Kind::function, keyword<Letters>>, _> {};
+struct quoted_name : seq<node<Kind::text_function, function<"QUOTENAME">, open_parenthesis, simple_argument,
                               opt<comma, simple_argument>, one<')'>>,
                          _> {};
 struct spaces
-    : seq<node<Kind::text_function, word<"SPACE">, open_parenthesis, simple_argument, one<')'>>, _> {};
+    : seq<node<Kind::text_function, function<"SPACE">, open_parenthesis, simple_argument, one<')'>>, _> {};
 template <Text Letters>
 struct system_name : sor<word<Letters>, seq<one<'['>, keyword<Letters>, symbol<']'>>> {};
-struct text_types {
-    static constexpr auto all = std::to_array<std::string_view>(
-        {"char", "nchar", "nvarchar", "sysname", "uniqueidentifier", "varchar"});
-};
-struct text_type_name : sor<keyword_among<text_types>, seq<one<'['>, keyword_among<text_types>, one<']'>>> {};
-struct text_type : node<Kind::type, text_type_name, _, opt<enclosed<token>>> {};
+struct padded_name : sor<system_name<"CHAR">, system_name<"NCHAR">, system_name<"CHARACTER">> {};
+struct varying_name
+    : sor<system_name<"NVARCHAR">, system_name<"VARCHAR">, seq<padded_name, word<"VARYING">>> {};
+struct type_length
+    : seq<open_parenthesis, sor<number, node<Kind::max_length, word<"MAX">>>, close_parenthesis> {};
+struct character_type
+    : seq<opt<system_name<"SYS">, period>,
+          sor<node<Kind::sysname_type, system_name<"SYSNAME">>,
+              seq<sor<node<Kind::varying_type, varying_name>, node<Kind::padded_type, padded_name>>,
+                  opt<type_length>>>,
+          not_at<one<'.', '('>>> {};
+struct text_type : node<Kind::type, sor<character_type, system_name<"UNIQUEIDENTIFIER">>> {};
 template <typename Value>
 struct conversion : sor<seq<word<"CAST">, open_parenthesis, Value, word<"AS">, text_type, one<')'>>,
                         seq<word<"CONVERT">, open_parenthesis, text_type, comma, Value, one<')'>>> {};
@@ -329,7 +329,7 @@ struct database_row
 struct bare_guid : node<Kind::expression, guid_column> {};
 struct converted_guid : node<Kind::expression, node<Kind::text_function, conversion<bare_guid>>, _> {};
 struct identifier_query : seq<sor<bare_guid, converted_guid>, database_row> {};
-struct top : seq<word<"TOP">, node<Kind::row_limit, sor<enclosed<token>, token>>> {};
+struct top : seq<word<"TOP">, sor<one_row, node<Kind::row_limit, sor<enclosed<token>, token>>>> {};
 struct identifier_of
     : seq<node<Kind::identifier_of, open_parenthesis, word<"SELECT">, opt<top>, identifier_query, one<')'>>,
           _> {};
@@ -340,8 +340,15 @@ struct selected_endpoint
           _> {};
 struct transaction_state
     : seq<node<Kind::transaction_state, word<"XACT_STATE">, open_parenthesis, one<')'>>, _> {};
-struct simple_operand : sor<string, number, null, variable, current_database, character, quoted_name, spaces,
-                            identifier_of, selected_endpoint, transaction_state> {};
+/// @@SERVERNAME, also within the functions that normalize it for a comparison.
+struct bare_server_name
+    : sor<word<"@@SERVERNAME">, seq<word<"ISNULL">, open_parenthesis, word<"@@SERVERNAME">, comma, any_string,
+                                    _, close_parenthesis>> {};
+struct server_name
+    : node<Kind::server_name, sor<bare_server_name, seq<sor<word<"UPPER">, word<"LOWER">>, open_parenthesis,
+                                                        bare_server_name, close_parenthesis>>> {};
+struct simple_operand : sor<string, number, null, server_name, variable, current_database, character,
+                            quoted_name, spaces, identifier_of, selected_endpoint, transaction_state> {};
 
 template <typename End>
 struct sum;
@@ -356,10 +363,10 @@ struct end_of_piece : sor<end_of_text, keyword<"AS">, keyword<"FROM">, keyword<"
 struct text_piece : node<Kind::expression, understood<sum<end_of_piece>>> {};
 struct text_function
     : seq<node<Kind::text_function,
-               sor<seq<sor<word<"CONCAT">, word<"ISNULL">, word<"COALESCE">, word<"REPLACE">,
+               sor<seq<sor<function<"CONCAT">, function<"ISNULL">, function<"COALESCE">, function<"REPLACE">,
                            word<"STRING_AGG">>,
                        open_parenthesis, separated<text_piece, comma>, one<')'>>,
-                   seq<word<"QUOTENAME">, open_parenthesis, text_piece, comma, text_piece, one<')'>>,
+                   seq<function<"QUOTENAME">, open_parenthesis, text_piece, comma, text_piece, one<')'>>,
                    conversion<text_piece>>>,
           _> {};
 struct condition;
@@ -393,7 +400,8 @@ struct expression : node<Kind::expression, sum<End>> {
 struct database_name : lone_name<name> {
     static constexpr std::string_view expected = "the name of a database";
 };
-struct use_database : node<Kind::use_database, word<"USE">, must<database_name, end_of_statement>> {};
+struct use_database
+    : node<Kind::use_database, word_before_name<"USE">, must<database_name, end_of_statement>> {};
 
 // CREATE ROUTE name [AUTHORIZATION owner] WITH option = value [, ...]
 // ALTER ROUTE name WITH option = value [, ...]
@@ -473,8 +481,9 @@ struct change_of_database
 };
 struct alter_database
     : node<Kind::alter_database, verb_of_database<"ALTER">, must<altered_database, change_of_database>> {};
-struct drop_database : node<Kind::drop_database, verb_of_database<"DROP">, opt<if_exists>,
-                            must<database_name>, star<comma, must<database_name>>, must<end_of_list>> {};
+struct drop_database
+    : node<Kind::drop_database, verb_of_database<"DROP">, opt<if_exists>, must<database_name>,
+           star<one<','>, before_name, must<database_name>>, must<end_of_list>> {};
 
 // CREATE SERVICE name [AUTHORIZATION owner] ON QUEUE queue [(contract [, ...])]
 // ALTER SERVICE name [ON QUEUE queue] [(ADD CONTRACT contract | DROP CONTRACT contract [, ...])]
@@ -507,8 +516,10 @@ struct drop_service : node<Kind::drop_service, word<"DROP">, word<"SERVICE">, op
 
 // Settings that can block a correctly routed message. Only the part that diagnosis needs is parsed.
 
-/// The STATUS of ACTIVATION is in parentheses, so it is skipped.
-struct queue_options : star<sor<seq<word<"STATUS">, equals, on_or_off>, seq<not_at<end>, skipped_piece>>> {};
+struct activation : node<Kind::activation, word<"ACTIVATION">, at<one<'('>>,
+                         enclosed<sor<seq<word<"STATUS">, equals, on_or_off>, token>>> {};
+struct queue_options
+    : star<sor<seq<word<"STATUS">, equals, on_or_off>, activation, seq<not_at<end>, skipped_piece>>> {};
 template <Kind Statement, Text Verb>
 struct queue_statement : node<Statement, word<Verb>, word<"QUEUE">, queue_name, queue_options> {};
 struct create_contract : node<Kind::create_contract, word<"CREATE">, word<"CONTRACT">, opt<name>> {};
@@ -522,7 +533,7 @@ struct drop_binding : node<Kind::drop_binding, word<"DROP">, binding_words, name
 struct set_owner : node<Kind::set_owner, word<"ALTER">, word<"AUTHORIZATION">, word<"ON">, word<"DATABASE">,
                         pegtl::two<':'>, _, name, word<"TO">, name> {};
 struct restore_database
-    : node<Kind::restore_database, word<"RESTORE">, word<"DATABASE">, sor<variable, name>> {};
+    : node<Kind::restore_database, word<"RESTORE">, word_before_name<"DATABASE">, sor<variable, name>> {};
 struct group_failover : node<Kind::failover, word<"ALTER">, word<"AVAILABILITY">, word<"GROUP">, name,
                              sor<word<"FAILOVER">, word<"FORCE_FAILOVER_ALLOW_DATA_LOSS">, word<"OFFLINE">>> {
 };
@@ -534,8 +545,9 @@ struct leaves_group : node<Kind::leaves_group, word<"ALTER">, word<"AVAILABILITY
 struct transfer : node<Kind::transfer, word<"ALTER">, word<"SCHEMA">, token, word<"TRANSFER">,
                        opt<token, pegtl::two<':'>, _>, token, star<period, token>> {};
 struct stops_database : sor<word<"NORECOVERY">, word<"STANDBY">> {};
-struct tail_log_backup : node<Kind::tail_log_backup, word<"BACKUP">, word<"LOG">, sor<variable, name>,
-                              star<not_at<sor<end, stops_database>>, token>, stops_database> {};
+struct tail_log_backup
+    : node<Kind::tail_log_backup, word<"BACKUP">, word_before_name<"LOG">, sor<variable, name>,
+           star<not_at<sor<end, stops_database>>, token>, stops_database> {};
 struct setting
     : seq<sor<queue_statement<Kind::create_queue, "CREATE">, queue_statement<Kind::alter_queue, "ALTER">,
               queue_statement<Kind::drop_queue, "DROP">, create_contract, drop_contract, create_master_key,
@@ -631,6 +643,12 @@ struct begin_dialog
            target, opt<word<"ON">, must<word<"CONTRACT">, node<Kind::contract, name_or_variable>>>,
            sor<dialog_options, must<end_of_dialog>>> {};
 
+// Only the handles of SEND and BEGIN CONVERSATION TIMER matter.
+struct send : node<Kind::send, send_words, opt<open_parenthesis>, opt<separated<variable, comma>>> {};
+struct timer
+    : node<Kind::timer, word<"BEGIN">, word<"CONVERSATION">, word<"TIMER">, open_parenthesis, variable> {};
+struct use_of_handle : seq<sor<send, timer>, rest_of_statement> {};
+
 struct notified : sor<seq<node<Kind::on_server, keyword<"SERVER">>, _>, word<"DATABASE">,
                       seq<word<"QUEUE">, node<Kind::on_queue, queue_name>>> {
     static constexpr std::string_view expected = "SERVER, DATABASE or QUEUE and its name";
@@ -661,7 +679,8 @@ struct drop_module : node<Kind::drop_module, word<"DROP">, module_words, opt<wor
 struct assigns
     : sor<one<'='>, node<Kind::appends, one<'+'>, one<'='>>, node<Kind::computes, assignment_operator>> {};
 struct end_of_value : sor<one<','>, end> {};
-struct type_of_variable : node<Kind::type, star<not_at<sor<one<'='>, end_of_value>>, skipped_piece>> {};
+struct type_of_variable : node<Kind::type, opt<word<"AS">>, opt<character_type>,
+                               star<not_at<sor<one<'='>, end_of_value>>, skipped_piece>> {};
 struct declared_variable
     : node<Kind::assignment, variable, type_of_variable, opt<equals, must<expression<end_of_value>>>> {
     static constexpr std::string_view expected = "a variable";
@@ -755,8 +774,16 @@ struct row_value : seq<sor<simple_sum, database_id, object_id>, at<row_end>> {};
 struct row_by_name
     : node<Kind::row_by_name, column, symbol<'='>, open_parenthesis, word<"SELECT">, name, word<"FROM">,
            qualified_name, word<"WHERE">, word<"NAME">, symbol<'='>, simple_sum, close_parenthesis> {};
+struct row_in_schema
+    : node<Kind::row_in_schema,
+           sor<seq<opt<name, period>, system_name<"SCHEMA_ID">, equals, word<"SCHEMA_ID">, open_parenthesis,
+                   simple_sum, close_parenthesis>,
+               seq<word<"SCHEMA_NAME">, open_parenthesis, column, close_parenthesis, equals, simple_sum>>> {};
+/// OBJECTPROPERTY(id, 'IsProcedure') = 1
+struct row_with_property : node<Kind::row_with_property, word<"OBJECTPROPERTY">, open_parenthesis, column,
+                                comma, simple_sum, close_parenthesis, equals, number_one> {};
 struct row
-    : sor<node<Kind::row_equal, column, symbol<'='>, row_value>,
+    : sor<row_in_schema, row_with_property, node<Kind::row_equal, column, symbol<'='>, row_value>,
           node<Kind::row_not_equal, column, not_equal, row_value>,
           node<Kind::row_equal_reversed, row_value, symbol<'='>, column>,
           node<Kind::row_is_null, column, word<"IS">, opt<node<Kind::negated, word<"NOT">>>, word<"NULL">>,
@@ -769,8 +796,7 @@ template <typename Columns>
 struct query : node<Kind::query, word<"SELECT">, Columns, word<"FROM">, qualified_name,
                     opt<opt<word<"AS">>, name>, opt<hint>, opt<word<"WHERE">, rows>, at<one<')'>>> {};
 struct any_columns : plus<not_at<sor<keyword<"FROM">, one<')'>>>, sor<enclosed<token>, token>> {};
-struct counted
-    : node<Kind::counted, word<"COUNT">, open_parenthesis, sor<symbol<'*'>, token>, close_parenthesis> {};
+struct counted : node<Kind::counted, word<"COUNT">, open_parenthesis, sor<name, token>, close_parenthesis> {};
 struct one_column
     : seq<opt<word<"TOP">, sor<seq<open_parenthesis, token, close_parenthesis>, token>>, column> {};
 
@@ -808,6 +834,8 @@ struct database_exists : node<Kind::database_exists, database_id, word<"IS">,
 struct object_exists
     : node<Kind::object_exists, object_id, word<"IS">, opt<node<Kind::negated, word<"NOT">>>, word<"NULL">> {
 };
+/// OBJECT_ID('name') > 0
+struct object_has_id : node<Kind::object_has_id, object_id, sor<not_equal, symbol<'>'>>, word<"0">> {};
 struct is_in_list : node<Kind::is_in_list, simple_sum, opt<node<Kind::negated, word<"NOT">>>, word<"IN">,
                          open_parenthesis, separated<simple_sum, comma>, close_parenthesis> {};
 /// 'name' [NOT] IN (SELECT name FROM sys.routes)
@@ -822,15 +850,20 @@ struct comparison : node<Kind::comparison, simple_sum,
                          sor<equal, not_equal, node<Kind::like, word<"LIKE">>,
                              node<Kind::not_like, word<"NOT">, word<"LIKE">>, order>,
                          simple_sum> {};
+/// Keeps the variables, tables and catalog functions of a condition that is not understood.
+struct condition_token
+    : sor<variable, seq<sor<word<"FROM">, word<"JOIN">>, qualified_name>,
+          node<Kind::object_id, sor<word<"OBJECT_ID">, word<"DB_ID">>, at<one<'('>>>, token> {};
 struct unknown_condition
-    : node<Kind::unknown_condition, plus<not_at<end_of_condition>, sor<enclosed<token>, token>>> {};
+    : node<Kind::unknown_condition,
+           plus<not_at<end_of_condition>, sor<enclosed<condition_token>, condition_token>>> {};
 /// What follows it makes it something else: (a) + 1 = 2
 struct condition_in_parentheses : node<Kind::condition_in_parentheses, open_parenthesis,
                                        understood<condition>, close_parenthesis, opt<unknown_condition>> {};
 struct predicate;
 struct predicate : sor<node<Kind::negated, word<"NOT">, understood<predicate>>,
-                       seq<sor<aggregate_exists, exists, database_exists, object_exists, is_in_rows,
-                               is_in_list, rows_compared, is_null, comparison>,
+                       seq<sor<aggregate_exists, exists, database_exists, object_exists, object_has_id,
+                               is_in_rows, is_in_list, rows_compared, is_null, comparison>,
                            at<end_of_condition>>,
                        condition_in_parentheses, unknown_condition> {};
 struct all_of : node<Kind::all_of, separated<predicate, word<"AND">>> {};
@@ -875,22 +908,35 @@ struct raise_error
     : seq<node<Kind::raise_error, word<"RAISERROR">, open_parenthesis,
                star<not_at<sor<one<',', ')'>, end>>, skipped_piece>, number_of_error, number_of_error>,
           rest_of_statement> {};
-template <typename Words>
-struct switch_of_execution : seq<word<"SET">, sor<word<"NOEXEC">, word<"PARSEONLY">>, Words> {};
-struct jumps : sor<jump<Kind::leave_batch, word<"RETURN">>, jump<Kind::throw_error, word<"THROW">>,
-                   jump<Kind::go_to, seq<word<"GOTO">, opt<name>>>, seq<node<Kind::label, label>, _>,
-                   jump<Kind::leave_loop, word<"BREAK">>, jump<Kind::next_round, word<"CONTINUE">>,
-                   raise_error, jump<Kind::stop_executing, switch_of_execution<word<"ON">>>,
-                   jump<Kind::go_on_executing, switch_of_execution<word<"OFF">>>> {};
+struct jumps
+    : sor<jump<Kind::leave_batch, word<"RETURN">>, jump<Kind::throw_error, word<"THROW">>,
+          jump<Kind::go_to, seq<word<"GOTO">, opt<name>>>,
+          seq<at<label>, node<Kind::label, identifier>, _, symbol<':'>>,
+          jump<Kind::leave_loop, word<"BREAK">>, jump<Kind::next_round, word<"CONTINUE">>, raise_error> {};
+
+// SET option [, ...] ON | OFF
+
+struct data_words {
+    static constexpr auto all = std::to_array<std::string_view>(
+        {"alter", "create", "delete", "drop", "exec", "execute", "fetch", "grant", "insert", "merge", "open",
+         "revoke", "select", "truncate", "update"});
+};
+struct sets_implicit : sets<sor<keyword<"IMPLICIT_TRANSACTIONS">, keyword<"ANSI_DEFAULTS">>> {};
+/// Looks ahead for a statement that begins an implicit transaction, because most of those are skipped.
+struct precedes_data
+    : node<Kind::precedes_data,
+           tried<at<pegtl::until<keyword_among<data_words>, not_at<sets_implicit>, token>>>> {};
+struct option_list
+    : seq<word<"SET">, separated<seq<node<Kind::name, identifier>, _>, comma>, opt<on_or_off>> {};
+struct set_options : node<Kind::set_options, sor<seq<at<sets_implicit>, option_list, opt<precedes_data>>,
+                                                 seq<at<begins_options>, option_list>>> {};
 
 // Transactions.
 
 struct transaction_name : seq<sor<word<"TRANSACTION">, word<"TRAN">>, opt<not_at<end>, sor<variable, name>>> {
 };
 struct transaction
-    : sor<jump<Kind::begin_transaction, sor<seq<word<"BEGIN">, opt<word<"DISTRIBUTED">>, transaction_name>,
-                                            seq<word<"SET">, word<"IMPLICIT_TRANSACTIONS">, word<"ON">>>>,
-          jump<Kind::explicit_transactions, seq<word<"SET">, word<"IMPLICIT_TRANSACTIONS">, word<"OFF">>>,
+    : sor<jump<Kind::begin_transaction, seq<word<"BEGIN">, opt<word<"DISTRIBUTED">>, transaction_name>>,
           jump<Kind::save_transaction, seq<word<"SAVE">, transaction_name>>,
           jump<Kind::commit, word<"COMMIT">>,
           jump<Kind::roll_back, seq<word<"ROLLBACK">, opt<transaction_name>>>> {};
@@ -910,22 +956,36 @@ struct update
     : seq<word<"UPDATE">,
           not_at<sor<keyword<"STATISTICS">, keyword<"OF">, keyword<"CASCADE">, keyword<"NO">>>,
           star<not_at<sor<keyword<"SET">, stop, recognised>>, skipped_piece>, opt<word<"SET">>, rest> {};
-/// CREATE PROCEDURE ...: what follows is its body, to the end of the batch.
+
+// CREATE PROCEDURE name [@parameter type [= default] [, ...]] [WITH ...] AS body
+//
+// Functions, triggers and views are read in the same way. A body extends to the end of the batch.
+
 struct words_in_modules {
     static constexpr auto all = std::to_array<std::string_view>(
-        {"alter", "begin", "create", "declare", "drop", "receive", "select", "set"});
+        {"alter", "begin", "create", "declare", "drop", "receive", "select", "send", "set"});
 };
+struct declared_parameter
+    : node<Kind::assignment, variable, node<Kind::type, opt<word<"AS">>, opt<character_type>>,
+           star<not_at<sor<one<'=', '@'>, keyword<"AS">, keyword<"WITH">, end>>, token>,
+           opt<equals, opt<node<Kind::expression, sor<string, number, null>>>>> {};
+struct module_header
+    : node<Kind::module_header,
+           star<sor<declared_parameter, seq<sor<word<"EXECUTE">, word<"EXEC">>, word<"AS">>,
+                    seq<not_at<sor<keyword<"AS">, keyword_among<words_in_modules>>>, token>>>,
+           opt<word<"AS">>> {};
 /// RECEIVE @v = ..., or the SET clause of an UPDATE.
 struct assigns_from_rows : seq<sor<word<"RECEIVE">, word<"SET">>,
                                star<not_at<sor<keyword<"FROM">, keyword<"WHERE">, end>>, skipped_piece>> {};
 struct told_of_modules
     : seq<at<keyword_among<words_in_modules>>,
           sor<node<Kind::hidden_statement, sor<word<"CREATE">, word<"ALTER">, word<"DROP">>, word<"ROUTE">>,
+              node<Kind::hidden_service, word<"CREATE">, word<"SERVICE">, name>, send, timer,
               tried<sor<begin_dialog, declare, set_variable, set_by_method, select_variables,
                         assigns_from_rows>>,
               node<Kind::malformed_dialog, word<"BEGIN">, word<"DIALOG">>,
               node<Kind::hidden_notification, word<"CREATE">, notification_words>>> {};
-struct module_body : node<Kind::module_body, definition_of_module, opt<qualified_name>,
+struct module_body : node<Kind::module_body, definition_of_module, opt<qualified_name>, module_header,
                           star<sor<told_of_modules, touches_by_name, token>>> {};
 
 struct statement
@@ -935,12 +995,15 @@ struct statement
           set_variable, set_by_method, select_variables, declare_cursor, fetch, execute, insert,
           seq<at<if_word>, nested<if_statement>>, seq<at<keyword<"WHILE">>, nested<while_statement>>,
           seq<at<word<"BEGIN">, keyword<"TRY">>, nested<try_and_catch>>, seq<at<begins_block>, nested<block>>,
-          setting, legacy_nulls, jumps, transaction, permission, update, module_body> {};
+          setting, set_options, use_of_handle, jumps, transaction, permission, update, module_body> {};
 
 /// END or ELSE that belongs to nothing.
 struct stray : sor<word<"ELSE">, word<"END">> {};
 struct first_call : recovered<call_without_execute, rest> {};
-struct batch : seq<_, opt<first_call>, star<sor<symbol<';'>, statement_or_skipped, stray>>, eof> {};
+struct batch_body : seq<opt<first_call>, star<sor<symbol<';'>, statement_or_skipped, stray>>, eof> {};
+struct batch : seq<_, opt<precedes_data>, batch_body> {};
+/// A procedure's definition after its name, or the parameters of sp_executesql.
+struct procedure : seq<_, opt<tried<module_header>>, batch_body> {};
 
 }  // namespace ssbroute::formats::tsql
 

@@ -9,18 +9,16 @@
 #include <unordered_map>
 #include <utility>
 
-#include "diagnosis/import/tsql/broker_text.hpp"
 #include "diagnosis/import/tsql/classifier.hpp"
 #include "diagnosis/import/tsql/dialogs.hpp"
 #include "diagnosis/import/tsql/excerpt.hpp"
 #include "diagnosis/import/tsql/executor.hpp"
+#include "diagnosis/import/tsql/outline.hpp"
 #include "diagnosis/import/tsql/parse.hpp"
 #include "diagnosis/import/tsql/procedures.hpp"
 #include "diagnosis/import/tsql/session.hpp"
 #include "diagnosis/import/tsql/teardown.hpp"
-#include "diagnosis/import/tsql/token_searches.hpp"
 #include "diagnosis/model/host_and_port.hpp"
-#include "formats/sql/script.hpp"
 #include "model/ascii.hpp"
 #include "text/utf_8.hpp"
 
@@ -57,20 +55,19 @@ std::string description_of(std::string_view dynamic_sql) {
     return piece == 0 ? "dynamic SQL" : "dynamic SQL " + shown(tsql::excerpt(beginning));
 }
 
-void apply_types(std::vector<ProcedureBody::Parameter> const& parameters, Variables& variables) {
+void apply_types(std::vector<Assignment> const& parameters, Variables& variables, Server const& server) {
     for (auto const& one : parameters) {
-        auto& value = variables[one.name];
-        value = with_type(value, one.type);
+        auto& value = variables[key(one.variable.text)];
+        value = with_type(value, one.type, server);
     }
 }
 
-// A file that cannot be included may have Service Broker statements, so it is always reported.
-void excuse(std::vector<Reported>& reported, ScriptStart const& start) {
-    for (auto& one : reported) {
-        auto const least = one.is_missing_include ? Severity::warning : Severity::note;
-        one.severity = std::min(one.severity, std::max(start.unrelated_severity, least));
-        one.is_advisory = start.unrelated_severity != Severity::error;
-    }
+// Whether the evaluation may read the catalog, and so needs the server to exist.
+bool needs_server(Condition const& condition) {
+    if (auto const* exists = std::get_if<Exists>(&condition.what))
+        return exists->query.view <= QueriedView::objects;
+    return !std::holds_alternative<ComparisonOfValues>(condition.what) &&
+           !std::holds_alternative<UnknownCondition>(condition.what);
 }
 
 class Interpreter {
@@ -91,13 +88,14 @@ public:
         if (paths_.doubt() == nullptr && !teardown_.has_begun() && servers_.has(session_.server_name()))
             report(session_.remaining_references(*statement_));
     }
+    void operator()(AlterQueue const& /*one*/) { check_references(); }
     void operator()(Module const& one);
     void operator()(Assignment const& one);
     void operator()(ExecuteString const& one);
     void operator()(ProcedureCall const& one);
     void operator()(Unsimulated const& one);
     void operator()(Transaction const& one) { session_.apply(one, place()); }
-    void operator()(LegacyNulls const& /*one*/) { session_.has_legacy_nulls = true; }
+    void operator()(SetOptions const& one) { session_.apply(one, place()); }
     void operator()(Block const& one) { run(one.statements); }
     void operator()(Try const& one);
     void operator()(If const& one);
@@ -119,6 +117,15 @@ private:
         bool ignores_jumps = false;
     };
 
+    // The condition of an enclosing IF that could not be evaluated.
+    struct OpenCondition {
+        // Null if it reads no catalog, or if something else can also skip the branch.
+        Condition const* condition = nullptr;
+        Scope scope = {};
+        bool holds = true;        // false in the later branches
+        std::size_t waiting = 0;  // the paths that skip the current branch
+    };
+
     // --- batches ---
 
     ScriptResult refuse_as_too_large(std::string const& file);
@@ -129,8 +136,13 @@ private:
     void doubt_batch(Batch const& batch);
     // Reports what the parser found. Returns whether the batch runs.
     bool compiles(Parsed const& parsed);
-    void run_frame(std::vector<Statement> const& statements, Goal end);
-    void run_in_scope(std::vector<Statement> const& statements, Scope inner);
+    // Refuses the script if it mentions Service Broker. In any other, a lost character counts as a space.
+    void refuse_if_lost(std::optional<Place> const& lost_character) {
+        if (lost_character && (mentions_broker_ || session_.is_in_broker_file))
+            remarks_.add(undecodable(*lost_character));
+    }
+    void run_frame(Parsed const& parsed, Goal end);
+    void run_in_scope(Parsed const& parsed, Scope inner);
     void run(std::vector<Statement> const& statements);
     void run(Statement const& statement);
     template <typename Run>
@@ -144,6 +156,10 @@ private:
     // --- statements ---
 
     void change_catalog();
+    void apply(Statement const& statement, bool is_settled);
+    void check_references() {
+        if (paths_.doubt() == nullptr) report(session_.missing_references(*statement_));
+    }
     // Skips a change that undoes the script's own setup, and puts any other in doubt.
     void tear_down(Change const& change);
     void run_dynamic(std::string const& text, ExecuteString const& statement);
@@ -155,11 +171,12 @@ private:
     void run_round(While const& loop);
     // A dialog in a called procedure was added with its definition.
     template <typename Dialog>
-    void add_dialog(Dialog const& one, std::shared_ptr<Sender const> sender) {
+    void add_dialog(Dialog const& one, std::shared_ptr<Sender const> sender,
+                    std::optional<Doubt> doubt = {}) {
         is_setup_ = true;
         if (calls_ == 0)
-            dialogs_.add(one,
-                         {session_.server(), scope().database, evaluation(), place(), std::move(sender)});
+            dialogs_.add(one, {session_.server(), scope().database, evaluation(), place(), std::move(sender),
+                               std::move(doubt)});
     }
     std::shared_ptr<Sender>& sender_named(DropSender const& one) {
         auto const& name = session_.server_name();
@@ -178,9 +195,15 @@ private:
 
     [[nodiscard]] Place const& place() const { return statement_->place; }
     Scope& scope() { return session_.scope(); }
-    Evaluation evaluation() { return evaluation_on(session_.server()); }
-    Evaluation evaluation_on(Server& server) {
-        return {server, scope().database, scope().variables, work_, session_.state(batches_with_error_ > 0)};
+    Evaluation evaluation() { return evaluation_on(session_.server(), scope()); }
+    Evaluation evaluation_on(Server& server, Scope const& in) {
+        return {server, in.database, in.variables, work_, session_.state(batches_with_error_ > 0)};
+    }
+    // Whether the statement certainly runs if the supposition holds.
+    bool runs_if(Supposition const& supposition);
+    // Whether only the conditions of enclosing IFs can skip the statement.
+    [[nodiscard]] bool depends_only_on_conditions() const {
+        return paths_.count_waiting() == (open_conditions_.empty() ? 0 : open_conditions_.back().waiting);
     }
     // `statement` is the IF that the condition belongs to, if any.
     Truth truth(Condition const& condition, If const* statement = nullptr);
@@ -219,7 +242,7 @@ private:
     Goal changeset_end_ = paths_.new_target();
     std::optional<Doubt> changeset_doubt_;
     std::optional<Goal> catch_block_;
-    std::size_t existence_tests_ = 0;  // the unknown conditions of enclosing IFs that read the catalog
+    std::vector<OpenCondition> open_conditions_;
     Frame frame_;
     Statement const* statement_ = nullptr;
     int depth_ = 0;                   // of procedures and dynamic SQL
@@ -229,7 +252,6 @@ private:
     std::optional<Goal> guard_;       // where the guard that was stepped over leads
 
     OnError on_error_ = OnError::ignore;
-    bool may_abort_batch_ = false;          // the connection has SET XACT_ABORT ON
     std::optional<Place> failed_at_;        // in this batch, outside TRY
     std::optional<Doubt> may_have_failed_;  // the same, if it is not certain
     std::size_t failures_ = 0;
@@ -256,6 +278,7 @@ ScriptResult Interpreter::refuse_as_too_large(std::string const& file) {
 
 ScriptResult Interpreter::run(std::string const& file, Script script) && {
     session_.is_in_broker_file = mentions_broker_ = is_in_broker_file({file});
+    refuse_if_lost(script.lost_character);
     auto elements = script.elements();
     std::deque<Parsed> batches;  // the teardown points into them
     std::set<std::pair<std::string, std::pair<std::uint64_t, std::uint64_t>>> harmless;
@@ -266,6 +289,7 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
         if (batch == nullptr || elements > most_elements) continue;
         auto const& parsed = batches.emplace_back(parse(*batch, most_elements - elements));
         elements += parsed.elements;
+        refuse_if_lost(parsed.lost_character);
         session_.note_queues(parsed.statements);
         servers_.reserve_literals(batch->text());
         if (!parsed.rejected_at)
@@ -315,7 +339,6 @@ void Interpreter::connect(Connection const& connection) {
     else if (!is_start_server(connection))
         servers_.binding().use(connection.server, connection.place);
     has_connect_ = true;
-    may_abort_batch_ = false;
     session_.connect(server_of(connection));
     new_database_.clear();
 }
@@ -341,8 +364,7 @@ void Interpreter::doubt_batch(Batch const& batch) {
     if (!paths_.is_reachable()) return;
     auto const& text = batch.text();
     if (batch.doubt && batch.split == Batch::Split::anywhere)
-        session_.doubt(changes_of({batch.doubt->place, Unsimulated{"", text, {}}}, scope().database),
-                       *batch.doubt);
+        session_.doubt(possible_changes(text, scope().database), *batch.doubt);
     if (has_unknown_text(text))
         session_.doubt(changes_in_unknown_pieces(text, scope().database),
                        {batch.place_of(text.find(unknown_text)), batch.unknown_value});
@@ -353,7 +375,6 @@ void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
     concerns_routing_ = concerns_routing_ || concerns_routing(parsed.statements) ||
                         std::any_of(parsed.reported.begin(), parsed.reported.end(),
                                     [](Reported const& one) { return one.certainty == Certainty::certain; });
-    may_abort_batch_ = may_abort_batch_ || has_phrase(batch.text(), "xact_abort on");
     failed_at_.reset();
     may_have_failed_.reset();
     if (batches_with_error_ > 0) --batches_with_error_;
@@ -363,7 +384,8 @@ void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
              fmt::format("running the batch {} times instead of {}", most_rounds, batch.times));
     for (std::size_t i = 0; i < rounds && !is_over_; ++i) {
         scope().variables.clear();
-        run_frame(parsed.statements, batch_end_);
+        run_frame(parsed, batch_end_);
+        session_.doubt_deferred_restrictions();
         if (failed_at_ && on_error_ == OnError::exit) break;
     }
     scope().variables.clear();
@@ -374,7 +396,9 @@ void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
     remarks_.add({*failed_at_, Severity::warning, "`:on error exit` stops the script after this batch"});
 }
 
-void Interpreter::run_frame(std::vector<Statement> const& statements, Goal end) {
+void Interpreter::run_frame(Parsed const& parsed, Goal end) {
+    auto const& statements = parsed.statements;
+    if (parsed.precedes_data && paths_.is_reachable()) session_.begin_implicit_transaction();
     auto outer = std::exchange(frame_, {end, end, end});
     run(statements);
     // After a GOTO that leads backward or into a block, any statement may run, with any values.
@@ -391,22 +415,17 @@ void Interpreter::run_frame(std::vector<Statement> const& statements, Goal end) 
     frame_ = std::move(outer);
 }
 
-void Interpreter::run_in_scope(std::vector<Statement> const& statements, Scope inner) {
+void Interpreter::run_in_scope(Parsed const& parsed, Scope inner) {
+    refuse_if_lost(parsed.lost_character);
     ++depth_;
     auto outer = paths_.enter(std::move(inner));
-    run_frame(statements, paths_.new_target());
+    run_frame(parsed, paths_.new_target());
     paths_.leave(std::move(outer));
     --depth_;
 }
 
 void Interpreter::run(std::vector<Statement> const& statements) {
-    for (std::size_t i = 0; i < statements.size() && !is_over_; ++i) {
-        // SINGLE_USER ... MULTI_USER leaves no restriction behind, whether or not the two run.
-        bool const runs_through = !catch_block_ && paths_.current().transactions.most == 0;
-        if (paths_.doubt() != nullptr && runs_through && is_temporary(statements, i, scope().database))
-            continue;
-        run(statements[i]);
-    }
+    for (std::size_t i = 0; i < statements.size() && !is_over_; ++i) run(statements[i]);
 }
 
 void Interpreter::run(Statement const& statement) {
@@ -440,12 +459,7 @@ void Interpreter::run(Statement const& statement) {
 
 bool Interpreter::report(Complaints complaints) {
     bool const took_effect = !has_error(complaints);
-    for (auto& one : complaints)
-        report(Reported{.place = place(),
-                        .severity = one.severity,
-                        .message = std::move(one.message),
-                        .certainty = one.certainty,
-                        .is_omission = one.is_omission});
+    for (auto const& one : complaints) report(one.at(place()));
     return took_effect;
 }
 
@@ -458,7 +472,8 @@ void Interpreter::report(Reported remark) {
     else
         remarks_.add(std::move(remark));
     fail(at);
-    if (may_abort_batch_ && !catch_block_) paths_.fork(batch_end_, {at, "an error after SET XACT_ABORT ON"});
+    if (scope().options.aborts_on_error && !catch_block_)
+        paths_.fork(batch_end_, {at, "an error after SET XACT_ABORT ON"});
 }
 
 void Interpreter::fail(Place const& at) {
@@ -500,21 +515,50 @@ void Interpreter::tear_down(Change const& change) {
 void Interpreter::change_catalog() {
     auto const& what = statement_->what;
     auto const changes = changes_of(*statement_, scope().database);
+    bool const is_own_teardown =
+        teardown_.has_begun() && !changes.empty() && teardown_.is_own(session_.server(), changes.front());
+    if (!is_own_teardown && session_.defers_restriction(*statement_, catch_block_.has_value())) return;
     if (teardown_.has_begun()) {
+        check_references();
         for (auto const& change : changes) tear_down(change);
         return;
     }
     for (auto const& change : changes)
         is_setup_ |= change.action == Action::adds && change.aspect >= Aspect::route;
-    if (auto const* created = std::get_if<CreateDatabase>(&what))
+    if (auto const* created = std::get_if<CreateDatabase>(&what)) {
         new_database_ = shown(created->database.text);
+        teardown_.create_database(session_.server(), created->database.text, place(),
+                                  paths_.doubt() == nullptr);
+    }
     bool const is_outside = is_system_database(scope().database) || scope().database == unnamed_database;
     if (std::holds_alternative<CreateService>(what) && is_outside && !new_database_.empty())
         remarks_.add(
             {place(), Severity::warning,
              fmt::format("this service is created in {}, not in the new database '{}'; a USE may be missing",
                          scope().database, shortened(std::exchange(new_database_, "")))});
-    auto result = session_.apply(*statement_);
+    // If a branch runs whenever its change is due, the result is the same either way.
+    auto const is_settled = [&](Change const& change) {
+        return paths_.doubt() != nullptr && !start_.is_dry_run && runs_if({.due = change});
+    };
+    if (changes.size() == 1) return apply(*statement_, is_settled(changes.front()));
+    // The options of one ALTER DATABASE are settled separately.
+    std::vector<Statement> settled;
+    if (auto const* altered = std::get_if<AlterDatabase>(&what))
+        for (auto const& change : changes) {
+            bool const is_on = change.action == Action::adds;
+            AlterDatabase option{altered->database, {}};
+            if (change.aspect == Aspect::trustworthy) option.is_trustworthy = is_on;
+            if (change.aspect == Aspect::broker)
+                option.settings = {is_on ? BrokerChange::enable : BrokerChange::disable};
+            if (is_settled(change)) settled.push_back({place(), std::move(option)});
+        }
+    apply(*statement_, false);
+    for (auto const& one : settled) apply(one, true);
+}
+
+void Interpreter::apply(Statement const& statement, bool is_settled) {
+    auto const changes = changes_of(statement, scope().database);
+    auto result = session_.apply(statement, is_settled);
     if (report(std::move(result.complaints)))
         for (auto const& change : changes) teardown_.add(session_.server(), change);
     if (result.may_fail) may_fail(*result.may_fail);
@@ -525,7 +569,7 @@ std::shared_ptr<Sender> Interpreter::define_sender(DropSender const& name) {
     // A definition that may not run shares the fate of the earlier one.
     bool const may_remain = sender && !sender->removed_at && paths_.doubt() != nullptr;
     if (may_remain && !sender->doubt) return sender;
-    if (sender && !may_remain) session_.remove(sender, {place(), true});
+    if (sender && !may_remain) session_.remove(sender, place(), true);
     sender = std::make_shared<Sender>();
     teardown_.add(sender);
     return sender;
@@ -534,20 +578,34 @@ std::shared_ptr<Sender> Interpreter::define_sender(DropSender const& name) {
 void Interpreter::operator()(CreateEventNotification const& one) {
     DropSender const name{one.schema, one.notification.text,
                           one.scope == CreateEventNotification::Scope::server};
-    // Unlike a procedure, a notification has no ALTER that replaces it, so the earlier one may remain.
-    if (auto& earlier = sender_named(name); earlier && !earlier->removed_at && paths_.doubt() == nullptr)
-        std::exchange(earlier, nullptr)->doubt = Doubt{place(), "", DoubtReason::notification_repeated};
-    add_dialog(one, define_sender(name));
+    auto const target = one.target.service.text + " " + ascii::lower(one.target.broker_instance->text);
+    auto& sender = sender_named(name);
+    if (sender && sender->is_torn_down) sender.reset();
+    bool const is_repeated = sender && !sender->removed_at;
+    if (is_repeated && sender->target != target) {
+        // The statement fails, unless something that is not evaluated has dropped the earlier notification.
+        Doubt const doubt{place(), "", DoubtReason::notification_repeated};
+        if (paths_.doubt() == nullptr) sender->doubt = doubt;
+        teardown_.add(sender);
+        return add_dialog(one, sender, doubt);
+    }
+    // With the same target, the notification exists whether or not the statement fails.
+    if (!is_repeated || sender->doubt) {
+        define_sender(name)->target = target;
+        session_.record_in_journal(sender);
+    }
+    teardown_.add(sender);
+    add_dialog(one, sender);
 }
 
 void Interpreter::operator()(DropSender const& one) {
     if (!servers_.has(session_.server_name())) return;
     auto const& sender = sender_named(one);
     if (!sender || sender->removed_at || (teardown_.has_begun() && teardown_.is_own(sender))) return;
-    if (paths_.count_waiting() > existence_tests_)
-        sender->doubt = *paths_.doubt();
+    if (runs_if({.sender = &one, .database = scope().database}))
+        session_.remove(sender, place());
     else
-        session_.remove(sender, {place()});
+        sender->doubt = *paths_.doubt();
 }
 
 void Interpreter::operator()(Unsimulated const& one) {
@@ -585,7 +643,7 @@ void Interpreter::operator()(Module const& one) {
     dialogs_.queried_databases().clear();
     paths_.leave(std::move(outer));
     if (one.procedure && mentions_broker_)
-        for (auto const& service : services_created_by(*one.procedure))
+        for (auto const& service : one.created_services)
             if (session_.server().has_database(scope().database))
                 session_.server()
                     .facts(scope().database)
@@ -630,7 +688,8 @@ void Interpreter::operator()(Assignment const& one) {
         one.reads_database_row && evaluation().selected_database(one.value.operands.front());
     auto& variable = scope().variables[key(one.variable.text)];
     // A parameter is not declared in the batch, so its type comes with its value.
-    value = with_type(std::move(value), one.type || one.is_declaration ? one.type : variable.type);
+    value = with_type(std::move(value), one.type || one.is_declaration ? one.type : variable.type,
+                      session_.server());
     variable =
         (one.reads_rows && !finds_row) || frame_.ignores_jumps ? one_of(variable, value) : std::move(value);
 }
@@ -646,7 +705,7 @@ void Interpreter::operator()(ExecuteString const& one) {
     if (text.kind == Value::Kind::text) return run_dynamic(text.text, one);
     if (text.kind != Value::Kind::not_known) return;  // NULL does nothing
     for (auto const& possible : text.possible_texts())
-        if (session_.is_in_broker_file || mentions_broker(possible) || has_phrase(possible, "database"))
+        if (session_.is_in_broker_file || may_concern_routing(possible))
             perhaps({one.text.place, description_of(possible)}, [&] { run_dynamic(possible, one); });
 }
 
@@ -670,7 +729,6 @@ void Interpreter::run_dynamic(std::string const& text, ExecuteString const& stat
 void Interpreter::run_text(std::string const& text, ExecuteString const& statement,
                            std::string const& database) {
     if (!work_.take(work_of_parsing_a_byte * text.size()) || !paths_.is_reachable()) return;
-    if (tsql::has_lost_code(text)) return remarks_.add(undecodable(statement.text.place));
     Scope inner{database, statement.shares_variables ? scope().variables : Variables(),
                 scope().database_doubt};
     work_.take(inner.variables.size());
@@ -678,7 +736,8 @@ void Interpreter::run_text(std::string const& text, ExecuteString const& stateme
         inner.variables[key(parameter.variable.text)] = evaluation().value(parameter.value);
     if (statement.declarations)
         for (auto const& declarations : evaluation().value(*statement.declarations).possible_texts())
-            apply_types(parameters_in(declarations), inner.variables);
+            apply_types(parse_procedure(Batch::of_string(declarations, place())).parameters, inner.variables,
+                        session_.server());
     auto const parsed = parse(Batch::of_string(text, statement.text.place));
     if (!charge_parsing(parsed, work_)) return;
     if (paths_.doubt() != nullptr) {
@@ -690,7 +749,7 @@ void Interpreter::run_text(std::string const& text, ExecuteString const& stateme
     } else if (!compiles(parsed)) {
         return;
     }
-    run_in_scope(parsed.statements, std::move(inner));
+    run_in_scope(parsed, std::move(inner));
 }
 
 void Interpreter::operator()(ProcedureCall const& one) {
@@ -722,22 +781,23 @@ void Interpreter::run_procedure(std::shared_ptr<Procedure const> const& procedur
         inner.database = call.database ? call.database->text : scope().database;
     if (has_unknown_text(inner.database)) inner.database.clear();
     bool const knows_arguments = body.active_calls == 0;
-    for (auto const& parameter : body.parameters)
-        inner.variables[parameter.name] =
-            knows_arguments && call.is_complete ? parameter.default_value : Value();
+    auto const& parameters = body.parsed.parameters;
+    for (auto const& parameter : parameters)
+        inner.variables[key(parameter.variable.text)] =
+            knows_arguments && call.is_complete ? evaluation().value(parameter.value) : Value();
     for (std::size_t i = 0; i < call.arguments.size() && knows_arguments; ++i) {
         auto const& argument = call.arguments[i];
         auto name = key(argument.variable.text);
-        if (name.empty() && i < body.parameters.size()) name = body.parameters[i].name;
+        if (name.empty() && i < parameters.size()) name = key(parameters[i].variable.text);
         auto const& first = argument.value.operands.front();
         if (first.kind != Operand::Kind::other || !ascii::equal_without_case(first.text, "DEFAULT"))
             inner.variables[name] = evaluation().value(argument.value);
     }
-    apply_types(body.parameters, inner.variables);
+    apply_types(parameters, inner.variables, session_.server());
     ++body.active_calls;
     ++calls_;
     bool const outer = std::exchange(session_.is_in_broker_file, is_in_broker_file(procedure->place));
-    run_in_scope(body.statements, std::move(inner));
+    run_in_scope(body.parsed, std::move(inner));
     session_.is_in_broker_file = outer;
     --calls_;
     --body.active_calls;
@@ -749,13 +809,13 @@ void Interpreter::run_procedure(std::shared_ptr<Procedure const> const& procedur
 // drops it.
 Truth Interpreter::truth(Condition const& condition, If const* statement) {
     if (start_.is_dry_run) return Truth::not_known;
+    if (needs_server(condition)) session_.doubt_deferred_restrictions();
     // A check for SQLCMD mode before the first :connect must not add a server to the result.
     std::optional<Server> scratch;
-    if (!servers_.has(session_.server_name()) &&
-        (std::holds_alternative<ComparisonOfValues>(condition.what) ||
-         std::holds_alternative<UnknownCondition>(condition.what)))
+    if (!servers_.has(session_.server_name()) && !needs_server(condition))
         scratch.emplace(session_.server_name());
-    auto first = evaluation_on(scratch ? *scratch : session_.server());
+    auto& server = scratch ? *scratch : session_.server();
+    auto first = evaluation_on(server, scope());
     auto holds = first.truth(condition);
     for (auto const& database : first.assumed()) report(note_on_assumed(database));
     if (statement == nullptr) return holds;
@@ -777,25 +837,34 @@ Truth Interpreter::truth(Condition const& condition, If const* statement) {
             is_any_assumed |= report(require_database(session_.server(), database));
     }
     if (is_any_assumed) holds = evaluation().truth(condition);
-    // If the branch runs whenever its only change is due, the result is the same either way.
-    if (auto const change =
-            holds == Truth::not_known ? only_change(*statement, scope().database) : std::nullopt;
-        change && evaluation().truth_before(*change, condition) == Truth::yes)
-        return Truth::yes;
+    auto const checks_server = [&] {
+        return !branch.reads.table && !branch.reads.variable &&
+               any_statement(branch.statements, raises_error) &&
+               evaluation_on(server, scope()).truth(condition, {.has_exported_name = true}) != Truth::yes;
+    };
     bool const is_open =
-        holds == Truth::yes ? first.missed_rows() : holds == Truth::not_known && branch.checks_server;
+        holds == Truth::yes ? first.missed_rows() : holds == Truth::not_known && checks_server();
     if (!is_open || !is_guard()) return holds;
     note(condition.place, fmt::format("condition not evaluated: {}; assuming that the script continues",
                                       shortened(shown(condition.text))));
     return Truth::no;
 }
 
+bool Interpreter::runs_if(Supposition const& supposition) {
+    return depends_only_on_conditions() &&
+           std::all_of(open_conditions_.begin(), open_conditions_.end(), [&](OpenCondition const& one) {
+               return one.condition != nullptr &&
+                      evaluation_on(session_.server(), one.scope).truth(*one.condition, supposition) ==
+                          (one.holds ? Truth::yes : Truth::no);
+           });
+}
+
 void Interpreter::operator()(If const& one) {
-    auto const outer_tests = existence_tests_;
+    auto const outer_conditions = open_conditions_.size();
     auto const end = paths_.new_target();
     run_branches(one, end);
     paths_.arrive(end);
-    existence_tests_ = outer_tests;
+    open_conditions_.resize(outer_conditions);
 }
 
 void Interpreter::run_branches(If const& one, Goal end) {
@@ -812,11 +881,15 @@ void Interpreter::run_branches(If const& one, Goal end) {
             (branch.statements.empty() && one.otherwise.empty() && one.branches.size() == 1))
             continue;
         Doubt const cause{branch.condition.place, "IF " + shortened(shown(branch.condition.text))};
-        if (reads_catalog(branch)) ++existence_tests_;
+        bool const can_settle = branch.reads.catalog && depends_only_on_conditions();
+        open_conditions_.push_back(can_settle ? OpenCondition{&branch.condition, scope()} : OpenCondition());
         perhaps(cause, [&] {
+            open_conditions_.back().waiting = paths_.count_waiting();
             run(branch.statements);
             paths_.jump(end, cause);
         });
+        open_conditions_.back().holds = false;
+        open_conditions_.back().waiting = paths_.count_waiting();
     }
     run(one.otherwise);
 }
@@ -942,38 +1015,11 @@ void Interpreter::operator()(Jump const& one) {
 
 }  // namespace
 
-ScriptResult run_script(Source const& source, ScriptStart const& start, Servers& servers,
-                        ScriptVariables& variables) {
-    std::vector<std::string> files;
-    bool has_statement = false;
-    bool has_mention = false;
-    auto const classify = [&](Source const& file) {
-        files.push_back(file.name);
-        has_statement = has_statement || has_broker_statement(file.text);
-        has_mention = has_mention || has_statement || mentions_broker(file.text);
-    };
-    classify(source);
-    auto script = read_script(source, variables, [&](std::string const& path, std::string const& including) {
-        auto included = start.read_included(path, including);
-        if (included) classify(*included);
-        // A file that cannot be read may have any statement.
-        has_mention = has_mention || !included;
-        return included;
-    });
-    if (has_mention) servers.broker_files().insert(files.begin(), files.end());
+ScriptResult interpret(std::string const& file, Script script, ScriptStart const& start, Servers& servers) {
     std::size_t bytes = 0;
     for (auto const& step : script.steps)
         if (auto const* batch = std::get_if<Batch>(&step)) bytes += batch->text().size();
-    auto result = Interpreter(start, servers, bytes).run(source.name, std::move(script));
-    auto const damage = std::find_if(result.reported.begin(), result.reported.end(),
-                                     [](Reported const& one) { return one.message == not_utf_8; });
-    if (damage != result.reported.end())
-        result.refusal = Error{damage->place.file == source.name ? "" : damage->place.file,
-                               fmt::format("line {}: {}", damage->place.line, not_utf_8)};
-    if (!has_statement) excuse(result.reported, start);
-    // One of our own scripts may have every statement commented out.
-    result.concerns_routing |= source.text.starts_with(sql::signature);
-    return result;
+    return Interpreter(start, servers, bytes).run(file, std::move(script));
 }
 
 }  // namespace ssbroute::formats

@@ -57,8 +57,9 @@ struct ScriptStart {
     std::function<std::optional<std::string>(std::string const& server)> database_on = {};
     /// Whether to fill in ScriptResult::definitions.
     bool lists_definitions = false;
-    /// Whether a later script creates a queue or contract of this name, which suggests that the files are out
-    /// of order. If unset, the queue and contracts of a service are not checked.
+    /// Whether a later script creates this object, named as in `created_objects`. That suggests that the
+    /// files are out of order. If unset, statements are not checked for missing queues, contracts and
+    /// services.
     std::function<bool(std::string const& name)> is_created_later = {};
     /// Lists the changes that the script may make, instead of making them. Its procedures are still defined.
     bool is_dry_run = false;
@@ -117,5 +118,8 @@ struct ScriptResult {
 /// `variables` are changed by `:setvar`.
 ScriptResult run_script(Source const& source, ScriptStart const& start, Servers& servers,
                         ScriptVariables& variables);
+
+/// The part of `run_script` that follows sqlcmd's reading. Servers::broker_files must be up to date.
+ScriptResult interpret(std::string const& file, Script script, ScriptStart const& start, Servers& servers);
 
 }  // namespace ssbroute::formats

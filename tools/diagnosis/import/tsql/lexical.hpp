@@ -41,7 +41,12 @@ struct space : sor<one<' ', '\t', '\r', '\n', '\v', '\f'>,
                    pegtl::utf8::ranges<0x85, 0x85, 0xA0, 0xA0, 0x1680, 0x1680, 0x2000, 0x200A, 0x2028, 0x2029,
                                        0x202F, 0x202F, 0x205F, 0x205F, 0x3000, 0x3000, 0xFEFF, 0xFEFF>> {};
 
-struct line_comment : seq<pegtl::two<'-'>, star<pegtl::not_one<'\n'>>> {};
+struct line_comment : seq<pegtl::two<'-'>, star<pegtl::not_one<'\n', '\r'>>> {};
+
+/// U+FFFD, which decoding puts in place of invalid bytes.
+struct lost_character : pegtl::utf8::one<0xFFFD> {};
+/// One outside comments, strings and quoted names. The tree records the first, because it may hide a keyword.
+struct lost_code : lost_character {};
 
 /// Raised where a comment begins that has no end.
 struct unterminated_comment {
@@ -89,13 +94,15 @@ struct ascii_blanks {
 };
 
 /// What stands between two tokens. Every token takes what is behind it.
-struct _ : seq<ascii_blanks, star<sor<space, line_comment, block_comment>, ascii_blanks>> {};
+struct _ : seq<ascii_blanks, star<sor<space, line_comment, block_comment, lost_code>, ascii_blanks>> {};
+/// The same before the name of a database, which may begin with lost characters or have no others.
+struct before_name : seq<opt<lost_code>, ascii_blanks, sor<at<lost_character>, _>> {};
 
 // Words.
 
 struct letter : sor<pegtl::alpha, one<'_', '#'>,
                     pegtl::utf8::ranges<0xA1, 0x167F, 0x1681, 0x1FFF, 0x2070, 0x2FFF, 0x3001, 0xFEFE, 0xFF00,
-                                        0x10FFFF>> {};
+                                        0xFFFC, 0xFFFE, 0x10FFFF>> {};
 struct word_part : sor<letter, pegtl::digit, one<'@', '$'>> {};
 /// The parts of words in ASCII, from where it is on.
 constexpr bool is_ascii_word_part(char c) {
@@ -161,6 +168,11 @@ struct word : seq<keyword<Letters>, _> {
     static constexpr std::string_view expected = Letters.view();
 };
 
+template <Text Letters>
+struct word_before_name : seq<keyword<Letters>, before_name> {
+    static constexpr std::string_view expected = Letters.view();
+};
+
 /// One of many keywords: the same as a `sor` of them, faster. `Words` has them in `all`, in lower case and in
 /// order.
 template <typename Words>
@@ -173,7 +185,7 @@ struct keyword_among {
     template <pegtl::apply_mode A, pegtl::rewind_mode, template <typename...> class Action,
               template <typename...> class Control, typename Input>
     static bool match(Input& in, SyntaxTree& tree) {
-        constexpr std::size_t longest = 20;
+        constexpr std::size_t longest = 24;
         std::array<char, longest + 1> word = {};
         std::size_t length = 0;
         while (length < in.size() && length <= longest && is_ascii_word_part(in.peek_char(length))) {
@@ -222,6 +234,10 @@ struct delimited {
         auto end = rest.find(Close, 1);
         while (end != std::string_view::npos && end + 1 < rest.size() && rest[end + 1] == Close)
             end = rest.find(Close, end + 2);
+        // In a double-byte code page, the first `]` of `]]` can be the second byte of a lost character.
+        if (auto const lost = Close == ']' ? rest.substr(0, end).find("\uFFFD]]") : std::string_view::npos;
+            lost != std::string_view::npos)
+            tree.record_lost_code(in.current() + lost);
         if (end == std::string_view::npos) Control<Unterminated>::raise(in, tree);
         in.bump(end + 1);
         return true;
@@ -236,9 +252,26 @@ struct double_quoted : delimited<'"', '"', unterminated_name> {};
 // between them is taken as one, so that it is not misread.
 struct curly_quote : pegtl::utf8::one<0x2018, 0x2019, 0x201C, 0x201D> {};
 struct curly_text
-    : seq<curly_quote, star<not_at<sor<curly_quote, one<'\n'>>>, pegtl::any>, opt<curly_quote>> {};
+    : seq<curly_quote, star<not_at<sor<curly_quote, one<'\n', '\r'>>>, pegtl::any>, opt<curly_quote>> {};
 
 // Names.
+
+/// The reserved words that statements begin with.
+struct statement_words {
+    static constexpr auto all = std::to_array<std::string_view>(
+        {"add",       "alter",      "backup",      "begin",   "break",   "bulk",       "checkpoint",
+         "close",     "commit",     "continue",    "create",  "dbcc",    "deallocate", "declare",
+         "delete",    "deny",       "drop",        "exec",    "execute", "fetch",      "goto",
+         "grant",     "if",         "insert",      "kill",    "merge",   "open",       "print",
+         "raiserror", "readtext",   "reconfigure", "restore", "return",  "revert",     "revoke",
+         "rollback",  "save",       "select",      "set",     "setuser", "shutdown",   "truncate",
+         "update",    "updatetext", "use",         "waitfor", "while",   "writetext"});
+};
+/// The other words that they begin with, which can also be names.
+struct unreserved_words {
+    static constexpr auto all = std::to_array<std::string_view>(
+        {"disable", "enable", "end", "get", "move", "receive", "send", "throw"});
+};
 
 /// An identifier that needs no brackets.
 struct bare_name {
@@ -256,7 +289,10 @@ struct bare_name {
     }
 };
 
-struct name_text : node<Kind::name, sor<bare_name, bracketed, double_quoted>> {};
+/// A lost character that touches a name is part of it, unless a statement follows.
+struct lost_letters : plus<lost_code, not_at<keyword_among<statement_words>>, word_parts> {};
+struct name_text
+    : node<Kind::name, sor<seq<bare_name, opt<lost_letters>>, bracketed, double_quoted, lost_letters>> {};
 struct name : seq<name_text, _> {};
 
 // Tokens.
@@ -267,14 +303,19 @@ struct variable : seq<variable_text, _> {
 struct string : seq<string_text, _> {
     static constexpr std::string_view expected = "a string";
 };
-struct number_text : node<Kind::number, pegtl::digit, star<sor<word_part, one<'.'>>>> {};
+struct exponent : seq<one<'e', 'E'>, opt<one<'+', '-'>>, plus<pegtl::digit>> {};
+struct numeral : sor<seq<one<'0'>, one<'x', 'X'>, star<pegtl::xdigit>>,
+                     seq<plus<pegtl::digit>, opt<one<'.'>, star<pegtl::digit>>, opt<exponent>>> {};
+struct any_keyword : sor<keyword_among<unreserved_words>, seq<not_at<bare_name>, identifier>> {};
+/// A keyword ends a number even without a space. Any other word is a suffix, as in `10MB`.
+struct any_number : seq<numeral, opt<not_at<any_keyword>, star<sor<word_part, one<'.'>>>>> {};
+struct number_text : node<Kind::number, any_number> {};
 struct number : seq<number_text, _> {
     static constexpr std::string_view expected = "a whole number";
 };
 
 struct any_string : seq<opt<one<'N', 'n'>>, delimited<'\'', '\'', unterminated_string>> {};
 struct any_variable : seq<one<'@'>, word_parts> {};
-struct any_number : seq<pegtl::digit, star<sor<word_part, one<'.'>>>> {};
 struct any_character : sor<pegtl::utf8::any, pegtl::any> {};
 
 /// Whatever comes next.

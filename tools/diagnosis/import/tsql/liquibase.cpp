@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <limits>
 
-#include "diagnosis/import/tsql/token_searches.hpp"
-#include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 #include "text/trim.hpp"
 #include "text/whole_number.hpp"
@@ -59,34 +57,16 @@ bool is_changelog(std::string_view text) { return is_directive(text, "liquibase 
 bool starts_changeset(std::string_view line) { return is_directive(line, "changeset"); }
 
 bool is_slash_line(std::string_view line) {
-    return trim(line, whitespace) == "/" ||
-           (line.starts_with('/') && tsql::Tokens(line).size() == 1 && tsql::Tokens(line)[0] == "/");
+    if (!line.starts_with('/')) return trim(line, whitespace) == "/";
+    auto const rest = trim(line.substr(1), whitespace);
+    return rest.empty() || rest.starts_with("--") ||
+           (rest.starts_with("/*") && rest.find("*/") >= rest.size() - 2);
 }
 
 std::string_view property_reference(std::string_view text) {
     if (!text.starts_with("${")) return {};
     auto const end = text.find_first_of("}$'\n", 2);
     return end != std::string_view::npos && text[end] == '}' ? text.substr(0, end + 1) : std::string_view();
-}
-
-std::vector<std::string_view> statements_after_first(std::string_view text) {
-    tsql::Tokens const tokens(text);
-    auto const offset = [&](std::string_view token) {
-        return static_cast<std::size_t>(token.data() - text.data());
-    };
-    std::vector<std::string_view> statements;
-    int depth = 0;
-    std::size_t first = 0;
-    for (std::size_t at = 0; at <= tokens.size(); ++at) {
-        depth = std::max(depth + tsql::nesting_change(tokens, at), 0);
-        if (at < tokens.size() && (depth > 0 || tokens[at] != ";")) continue;
-        if (first > 0 && first < at) {
-            auto const begin = offset(tokens[first]);
-            statements.push_back(text.substr(begin, offset(tokens[at - 1]) + tokens[at - 1].size() - begin));
-        }
-        first = at + 1;
-    }
-    return statements;
 }
 
 void Changelog::read(std::string_view line, Place const& place) {

@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "diagnosis/model/fact.hpp"
 #include "diagnosis/model/place.hpp"
@@ -19,10 +18,6 @@ bool is_slash_line(std::string_view line);
 
 /// The `${name}` at the start of the text. Empty if there is none.
 std::string_view property_reference(std::string_view text);
-
-/// The statements that follow the first one if the text is split at semicolons. A semicolon inside
-/// BEGIN ... END does not count, because a part of a block cannot run.
-std::vector<std::string_view> statements_after_first(std::string_view text);
 
 /// Follows a changelog line by line, and describes the current changeset.
 class Changelog {

@@ -1,7 +1,7 @@
 # Scripts to statements. The parser is a separate library because PEGTL is slow to compile.
 parser_library = static_library(
     'ssbroute-tsql-parser',
-    files('parse.cpp', 'sqlcmd_line.cpp'),
+    files('sqlcmd_line.cpp', 'syntax_tree.cpp'),
     dependencies: [catalogue_dep, pegtl],
 )
 tsql_library = static_library(
@@ -20,10 +20,13 @@ tsql_library = static_library(
         'interpreter.cpp',
         'liquibase.cpp',
         'markdown.cpp',
+        'outline.cpp',
+        'parse.cpp',
         'paths.cpp',
         'procedures.cpp',
         'prose.cpp',
         'remarks.cpp',
+        'run_script.cpp',
         'session.cpp',
         'source_text.cpp',
         'sqlcmd.cpp',
@@ -31,8 +34,6 @@ tsql_library = static_library(
         'statement_builder.cpp',
         'teardown.cpp',
         'text_length.cpp',
-        'token_searches.cpp',
-        'tokens.cpp',
     ),
     link_with: parser_library,
     dependencies: catalogue_dep,

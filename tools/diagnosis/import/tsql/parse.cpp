@@ -1,99 +1,21 @@
 #include "diagnosis/import/tsql/parse.hpp"
 
 #include <algorithm>
-#include <cassert>
 #include <fmt/format.h>
 #include <limits>
 #include <string>
 #include <utility>
 
+#include "diagnosis/import/tsql/broker_text.hpp"
 #include "diagnosis/import/tsql/excerpt.hpp"
-#include "diagnosis/import/tsql/grammar.hpp"
+#include "diagnosis/import/tsql/outline.hpp"
+#include "diagnosis/import/tsql/source_text.hpp"
 #include "diagnosis/import/tsql/statement_builder.hpp"
+#include "io/text_encoding.hpp"
 
 namespace ssbroute::formats {
 namespace tsql {
 namespace {
-
-/// What a rule that must match says is expected; the first thing in a node, if the node itself says nothing.
-template <typename Rule>
-struct Expectation {
-    static constexpr std::string_view text = Rule::expected;
-};
-template <Kind K, typename First, typename... Rules>
-struct Expectation<node<K, First, Rules...>> : Expectation<First> {};
-
-template <typename Rule>
-concept has_kind = requires {
-    Rule::kind;
-};
-template <typename Rule>
-concept complains = requires {
-    Rule::complaint;
-};
-template <typename Rule>
-concept swallows_the_rest = requires {
-    Rule::swallows_the_rest;
-};
-
-/// Keeps the tree: nodes of rules that match, none of those that do not. Every rule that fails goes back to
-/// where it began, so that errors are told there; the rules in it do not have to.
-template <typename Rule>
-struct control : pegtl::normal<Rule> {
-    template <pegtl::apply_mode A, pegtl::rewind_mode, template <typename...> class Action,
-              template <typename...> class Control, typename Input>
-    static bool match(Input& in, SyntaxTree& tree) {
-        auto const* const begin = in.current();
-        auto const size = tree.size();
-        if constexpr (has_kind<Rule>) tree.open(Rule::kind, begin);
-        if (!pegtl::normal<Rule>::template match<A, pegtl::rewind_mode::dontcare, Action, Control>(in,
-                                                                                                   tree)) {
-            tree.cut(size);
-            in.iterator() = begin;
-            return false;
-        }
-        if constexpr (has_kind<Rule>) tree.close(size, in.current());
-        return true;
-    }
-
-    template <typename Input>
-    [[noreturn]] static void raise(Input const& in, SyntaxTree& tree) {
-        if constexpr (swallows_the_rest<Rule>) {
-            tree.swallowed = true;
-            throw Malformed{in.current(), SyntaxError::Text::all, Rule::complaint, in.end()};
-        } else if constexpr (complains<Rule>) {
-            throw Malformed{in.current(), SyntaxError::Text::all, Rule::complaint, in.current()};
-        } else {
-            throw Malformed{in.current(), SyntaxError::Text::what_was_expected, Expectation<Rule>::text,
-                            in.current()};
-        }
-    }
-};
-
-using Input = pegtl::memory_input<pegtl::tracking_mode::lazy, pegtl::eol::lf, char const*>;
-
-// The tree of a batch, and its errors. What is complete before the batch cannot be read any further stays.
-SyntaxTree syntax_tree(std::string_view text, std::size_t most) {
-    SyntaxTree tree(text, most);
-    Input in(text.data(), text.size(), "");
-    try {
-        [[maybe_unused]] bool const is_read =
-            pegtl::parse<batch, pegtl::nothing, control, pegtl::apply_mode::nothing>(in, tree);
-        assert(is_read);
-    } catch (Malformed const& error) {
-        auto const offset = tree.offset(error.at);
-        tree.errors.push_back({offset, offset, error.says, error.text});
-    } catch (NestedTooDeep const& error) {
-        auto const offset = tree.offset(error.at);
-        tree.errors.push_back({offset, offset, SyntaxError::Text::all,
-                               "statements are nested more than 64 deep: the rest of the batch is not read"});
-        std::uint32_t read = 0;
-        for (auto const& node : tree.roots()) read = node.end;
-        tree.open(Kind::malformed, text.data() + read);
-        tree.close(tree.size() - 1, text.data() + text.size());
-    }
-    return tree;
-}
 
 std::string hint(std::string_view expected, std::string_view token) {
     auto const is_expected = [&](std::string_view what) {
@@ -129,19 +51,81 @@ bool is_known(Batch const& batch, SyntaxTree const& tree, SyntaxError const& err
     return batch.is_refused(error.statement, error.offset + std::max<std::size_t>(token.size(), 1));
 }
 
+// The following searches only add remarks on text that has no statements.
+
+bool mentions_dialog(std::string_view text) {
+    return has_any_phrase(text, {"begin dialog", "create event notification"});
+}
+
+// A body extends to the end of its batch, even beyond the END that seems to close it.
+void report_missing_go(SourceText const& source, Node const& module, std::vector<Finding>& findings) {
+    auto const begin = children(module).find(Kind::module_header)->end;
+    auto const body = source.text().substr(begin, module.end - begin);
+    auto const definition = first_words(source.text(), module.begin);
+    auto const end = has_broker_statement(body) ? closing_end(body) : std::nullopt;
+    if (end && has_broker_statement(body.substr(*end)))
+        findings.push_back({begin + static_cast<std::uint32_t>(*end), Severity::warning,
+                            fmt::format("the Service Broker statements after this END are still in the "
+                                        "body of the preceding {}, so they do not run; add GO after END",
+                                        definition)});
+    else if (auto const* const hidden = children(module).find(Kind::hidden_statement))
+        findings.push_back(
+            {hidden->begin, Severity::note,
+             fmt::format("{} is in the body of the preceding {} and does not run; add GO to end the body",
+                         first_words(source.text(), hidden->begin), definition)});
+}
+
+void report_unread_text(SourceText const& source, Node const& node, std::vector<Finding>& findings) {
+    if (node.kind != Kind::malformed && node.kind != Kind::module_body) return;
+    auto const text = source.text(node);
+    // The syntax error is not reported if an unknown piece may have caused it.
+    if (node.kind == Kind::malformed && has_unknown_text(text) && mentions_dialog(text))
+        findings.push_back(omitted_dialog(node.begin, "a part of its statement is only known at run time"));
+    if (node.kind == Kind::malformed) return;
+    if (source.batch().split != Batch::Split::at_semicolons || statements_after_first(text).empty())
+        report_missing_go(source, node, findings);
+    if (!mentions_dialog(text)) return;
+    auto const outline = syntax_tree(text, Syntax::outline);
+    for (auto const& part : outline.roots())
+        if (part.kind == Kind::string && mentions_dialog(text.substr(part.begin, part.end - part.begin)))
+            findings.push_back(omitted_dialog(node.begin + part.begin,
+                                              "it is in the dynamic SQL of a procedure or trigger"));
+}
+
+// Names that lost characters cannot be told apart. That matters for the names and strings of Service Broker
+// statements, except for their owners, and for the name of a module that has such statements.
+std::optional<std::uint32_t> first_lost_character(SourceText const& source, SyntaxTree const& tree) {
+    auto first = tree.lost_code;
+    if (!has_lost_characters(source.text())) return first;
+    for (auto const& node : tree.all()) {
+        bool const is_module = node.kind == Kind::module_body && mentions_broker(source.text(node));
+        if (!is_module && !is_broker_statement(node.kind)) continue;
+        for (auto const& part : children(node)) {
+            if (is_module ? part.kind != Kind::qualified_name : part.kind == Kind::authorization) continue;
+            for (auto const& token : subtree(part))
+                if ((token.kind == Kind::name || token.kind == Kind::string) &&
+                    has_lost_characters(source.text(token)))
+                    return std::min(token.begin, first.value_or(token.begin));
+        }
+    }
+    return first;
+}
+
 }  // namespace
 }  // namespace tsql
 
 namespace {
 
-Parsed parse_within(Batch const& batch, std::size_t most) {
+Parsed parse_within(Batch const& batch, tsql::Syntax syntax, std::size_t most) try {
     auto const& text = batch.text();
     if (text.size() > std::numeric_limits<std::uint32_t>::max())
         return {{}, {{batch.place_of(0), Severity::error, "the batch exceeds the limit of 4 GB"}}};
 
-    auto const tree = tsql::syntax_tree(text, most);
+    auto const tree = tsql::syntax_tree(text, syntax, most);
+    tsql::SourceText const source(batch, tree);
     auto built = tsql::build_statements(batch, tree, most);
     auto& findings = built.findings;
+    for (auto const& node : tree.all()) tsql::report_unread_text(source, node, findings);
     for (auto const& error : tree.errors) {
         if (tsql::is_known(batch, tree, error)) continue;
         auto& finding = findings.emplace_back(tsql::finding(error, text));
@@ -150,7 +134,13 @@ Parsed parse_within(Batch const& batch, std::size_t most) {
         if (!hides_text && !tsql::is_within(built.damaged, error.statement))
             finding.certainty = Certainty::assumed;
     }
-    Parsed parsed{.statements = std::move(built.statements), .reported = {}, .elements = built.elements};
+    Parsed parsed{.statements = std::move(built.statements),
+                  .reported = {},
+                  .precedes_data = tree.roots().find(tsql::Kind::precedes_data) != nullptr,
+                  .parameters = std::move(built.parameters),
+                  .elements = built.elements};
+    if (auto const lost = tsql::first_lost_character(source, tree))
+        parsed.lost_character = batch.place_of(*lost);
     for (auto const offset : batch.refused())
         if (text[offset] != '$' && !tsql::is_within(built.damaged, offset))
             parsed.harmless_refusals.push_back(batch.place_of(offset));
@@ -166,36 +156,19 @@ Parsed parse_within(Batch const& batch, std::size_t most) {
                                    .severity = finding.severity,
                                    .message = std::move(finding.message),
                                    .certainty = finding.certainty,
-                                   .is_omission = finding.is_omission});
+                                   .is_omission = finding.kind == RemarkKind::dialog_not_evaluated,
+                                   .kind = finding.kind});
     return parsed;
+} catch (tsql::TooLarge const&) {
+    return {.statements = {}, .reported = {}, .elements = most + 1};
 }
 
 }  // namespace
 
-Parsed parse(Batch const& batch, std::size_t most) {
-    try {
-        return parse_within(batch, most);
-    } catch (tsql::TooLarge const&) {
-        return {.statements = {}, .reported = {}, .elements = most + 1};
-    }
-}
+Parsed parse(Batch const& batch, std::size_t most) { return parse_within(batch, tsql::Syntax::batch, most); }
 
-std::vector<std::string_view> split_into_tokens(std::string_view text) {
-    using namespace tsql;
-    SyntaxTree tree(text, 0);
-    Input in(text.data(), text.size(), "");
-    std::vector<std::string_view> tokens;
-    try {
-        while (pegtl::parse<_, pegtl::nothing, control, pegtl::apply_mode::nothing>(in, tree) &&
-               !in.empty()) {
-            auto const* const begin = in.current();
-            pegtl::parse<token_text, pegtl::nothing, control, pegtl::apply_mode::nothing>(in, tree);
-            tokens.emplace_back(begin, static_cast<std::size_t>(in.current() - begin));
-        }
-    } catch (Malformed const&) {
-        return tokens;
-    }
-    return tokens;
+Parsed parse_procedure(Batch const& definition) {
+    return parse_within(definition, tsql::Syntax::procedure, most_elements);
 }
 
 }  // namespace ssbroute::formats

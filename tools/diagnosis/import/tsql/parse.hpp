@@ -2,7 +2,6 @@
 #pragma once
 
 #include <optional>
-#include <string_view>
 #include <vector>
 
 #include "diagnosis/import/catalog/reported.hpp"
@@ -21,6 +20,12 @@ struct Parsed {
     std::optional<Place> rejected_at = std::nullopt;
     /// Template parameters, curly quotes and Markdown escapes in statements that do not concern routing.
     std::vector<Place> harmless_refusals = {};
+    /// The first character that decoding lost in code, or in a name or option of a Service Broker statement.
+    std::optional<Place> lost_character = std::nullopt;
+    /// As in SetOptions, from the start of the batch.
+    bool precedes_data = false;
+    /// Those that `parse_procedure` found, with their defaults.
+    std::vector<Assignment> parameters = {};
     /// If this exceeds the limit that `parse` was given, nothing else is filled in.
     std::size_t elements = 0;
 };
@@ -28,7 +33,7 @@ struct Parsed {
 /// Statements that play no part in routing are left out, without a word. `times` is left to the caller.
 Parsed parse(Batch const& batch, std::size_t most = most_elements);
 
-/// See tsql::Tokens.
-std::vector<std::string_view> split_into_tokens(std::string_view text);
+/// The same for the definition of a procedure after its name, or for the parameters of sp_executesql.
+Parsed parse_procedure(Batch const& definition);
 
 }  // namespace ssbroute::formats

@@ -23,6 +23,12 @@ void merge_paths(Path& path, Path const& other, Doubt const& cause) {
     for (auto const& [name, value] : other.scope.variables)
         if (!scope.variables.contains(name)) scope.variables.emplace(name, one_of(null, value));
 
+    auto const& options = other.scope.options;
+    scope.options.aborts_on_error |= options.aborts_on_error;
+    scope.options.has_legacy_comparison |= options.has_legacy_comparison;
+    scope.options.has_legacy_concatenation |= options.has_legacy_concatenation;
+    if (options.implicit_transactions) scope.options.implicit_transactions = options.implicit_transactions;
+
     auto& open = path.transactions;
     auto const& [fewest, most, first_change] = other.transactions;
     if (most > 0)
@@ -48,6 +54,7 @@ void Paths::charge(Scope const& scope) {
 
 void Paths::fork(Target target, Doubt const& cause) {
     if (!is_reachable_) return;
+    ++forks_;
     charge(current_.scope);
     auto const same = std::find_if(waiting_.begin(), waiting_.end(), [&](Waiting const& one) {
         return one.target == target && one.depth == depth_;
@@ -78,6 +85,7 @@ void Paths::arrive(Target target) {
 
 Scope Paths::enter(Scope inner) {
     ++depth_;
+    inner.options = current_.scope.options;
     return std::exchange(current_.scope, std::move(inner));
 }
 

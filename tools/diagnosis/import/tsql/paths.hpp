@@ -15,12 +15,22 @@
 
 namespace ssbroute::formats {
 
+/// The SET options that may differ from their defaults.
+struct SessionOptions {
+    bool aborts_on_error = false;
+    /// The statement that turned IMPLICIT_TRANSACTIONS on.
+    std::optional<Place> implicit_transactions = std::nullopt;
+    bool has_legacy_comparison = false;     ///< ANSI_NULLS OFF
+    bool has_legacy_concatenation = false;  ///< CONCAT_NULL_YIELDS_NULL OFF
+};
+
 /// The session state that is restored when a procedure or dynamic SQL returns.
 struct Scope {
     /// Empty if it is only known at run time. `database_doubt` then names the statement responsible.
     std::string database;
     Variables variables = {};
     Doubt database_doubt = {};
+    SessionOptions options = {};
 };
 
 /// The range of @@TRANCOUNT, and the earliest entry of the journal that may be uncommitted.
@@ -49,6 +59,8 @@ public:
     /// Why the next statement may not run. Null if it runs whenever it is reachable.
     [[nodiscard]] Doubt const* doubt() const { return waiting_.empty() ? nullptr : &waiting_.front().doubt; }
     [[nodiscard]] std::size_t count_waiting() const { return waiting_.size(); }
+    /// While this stays the same, every path that ran a statement also runs the next.
+    [[nodiscard]] std::size_t count_forks() const { return forks_; }
     [[nodiscard]] bool is_awaited(Target target) const;
 
     /// Execution either skips to the target or continues.
@@ -58,7 +70,7 @@ public:
     /// Merges the paths that wait for the target into the current one.
     void arrive(Target target);
 
-    /// Starts a procedure or dynamic SQL, and returns the scope to pass to `leave`.
+    /// Starts a procedure or dynamic SQL with the current options, and returns the scope to pass to `leave`.
     Scope enter(Scope inner);
     void leave(Scope outer);
 
@@ -77,6 +89,7 @@ private:
     bool is_reachable_ = true;
     std::vector<Waiting> waiting_;
     std::size_t targets_ = 0;
+    std::size_t forks_ = 0;
     std::size_t depth_ = 0;
 };
 

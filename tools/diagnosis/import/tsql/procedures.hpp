@@ -3,9 +3,7 @@
 
 #include <map>
 #include <memory>
-#include <optional>
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "diagnosis/import/catalog/servers.hpp"
@@ -15,22 +13,10 @@
 namespace ssbroute::formats {
 
 struct ProcedureBody {
-    struct Parameter {
-        /// With the `@`, in lowercase.
-        std::string name;
-        /// Unknown if the parameter has no default.
-        Value default_value = {};
-        std::optional<tsql::TextType> type = {};
-    };
-
-    std::vector<Parameter> parameters = {};
-    std::vector<Statement> statements = {};
+    Parsed parsed = {};
     /// How many calls of it are running.
     int active_calls = 0;
 };
-
-/// The parameters that a procedure's header, or the second argument of sp_executesql, declares.
-std::vector<ProcedureBody::Parameter> parameters_in(std::string_view declarations);
 
 /// Charges the work budget for text parsed at run time. Returns false if the budget is exhausted.
 bool charge_parsing(Parsed const& parsed, Work& work);
@@ -54,8 +40,5 @@ private:
     Work& work_;
     std::map<std::shared_ptr<Procedure const>, ProcedureBody> bodies_;
 };
-
-/// The services that the body names in CREATE SERVICE statements, outside dynamic SQL.
-std::vector<std::string> services_created_by(Procedure const& procedure);
 
 }  // namespace ssbroute::formats

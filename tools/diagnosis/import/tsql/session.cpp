@@ -8,7 +8,9 @@
 #include "diagnosis/import/tsql/classifier.hpp"
 #include "diagnosis/import/tsql/executor.hpp"
 #include "diagnosis/import/tsql/fact_recorder.hpp"
+#include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
+#include "model/match.hpp"
 #include "text/phrases.hpp"
 
 namespace ssbroute::formats {
@@ -49,6 +51,34 @@ std::string_view error_in_transaction(Statement const& statement) {
     return "";
 }
 
+// The objects that must exist for a statement to succeed. The catalog itself checks DROP SERVICE.
+struct References {
+    std::optional<QueueName> queue = {};
+    std::optional<Name> database = {};
+    std::vector<Name> contracts = {};
+    std::string service = {};
+};
+
+References references_of(Statement const& statement) {
+    return std::visit(Match{[](CreateService const& one) {
+                                return References{one.queue, {}, one.contracts};
+                            },
+                            [](AlterService const& one) {
+                                return References{one.queue, {}, one.added_contracts, one.service.text};
+                            },
+                            [](AlterQueue const& one) {
+                                return References{one.queue, one.database};
+                            },
+                            [](Setting const& one) {
+                                auto const* queue = std::get_if<Setting::Queue>(&one.what);
+                                return queue == nullptr || queue->is_new
+                                           ? References()
+                                           : References{queue->queue, one.database};
+                            },
+                            [](auto const&) { return References(); }},
+                      statement.what);
+}
+
 // Whether nothing ties the change to Service Broker: its database, endpoint or renamed object could be any.
 bool is_unspecific(Change const& change) {
     if (change.aspect >= Aspect::queue_name) return change.object.empty();
@@ -65,15 +95,13 @@ Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work&
 void Session::connect(std::string server) {
     disconnect();
     server_name_ = std::move(server);
-    has_legacy_nulls = false;
-    implicit_since_.reset();
     auto const database = start_.database_on ? start_.database_on(server_name_) : start_.database;
     paths_.current() = {{database.value_or(std::string(unnamed_database))}};
 }
 
 void Session::disconnect() {
     if (auto const& open = paths_.current().transactions; open.most > 0)
-        doubt_journal(open.first_change, {transaction_start_, "a transaction that may not be committed"});
+        doubt_journal({open.first_change}, {transaction_start_, "a transaction that may not be committed"});
     journal_.clear();
     savepoints_.clear();
 }
@@ -89,7 +117,7 @@ Server& Session::server() {
 SessionState Session::state(bool has_failed) {
     auto const& open = paths_.current().transactions;
     return {has_failed, open.fewest == open.most ? std::optional(open.most) : std::nullopt, &queue_names_,
-            has_legacy_nulls};
+            scope().options.has_legacy_comparison || scope().options.has_legacy_concatenation};
 }
 
 void Session::note_queues(std::vector<Statement> const& statements) {
@@ -102,23 +130,28 @@ void Session::note_queues(std::vector<Statement> const& statements) {
 }
 
 Complaints Session::missing_references(Statement const& statement) {
-    auto const* service = std::get_if<CreateService>(&statement.what);
+    auto const needed = references_of(statement);
+    auto const& database = needed.database ? needed.database->text : scope().database;
+    if ((!needed.queue && needed.service.empty()) || database == unnamed_database) return {};
     auto const& catalog = server();
-    auto const& database = scope().database;
     // Input that has no queue at all is an excerpt.
-    if (service == nullptr || !start_.is_created_later || !catalog.knows_queues_and_contracts(database) ||
+    if (!start_.is_created_later || !catalog.knows_queues_and_contracts(database) ||
         (queue_names_.empty() && !catalog.has_any_queue(database)))
         return {};
     Complaints complaints;
     auto const report = [&](std::string_view kind, std::string const& name) {
-        if (start_.is_created_later(name)) return;
+        if (known_name(name).empty() || start_.is_created_later(fmt::format("{} {}", kind, name))) return;
         complaints.push_back(
             {servers_.strictness() == Strictness::lenient ? Severity::warning : Severity::error,
              fmt::format("{} {} does not exist in database {}", kind, in_quotes(name), in_quotes(database))});
     };
-    if (catalog.has_queue(database, service->queue.schema, service->queue.name) == false)
-        report("queue", service->queue.name);
-    for (auto const& contract : service->contracts)
+    if (!needed.service.empty() && !catalog.has_service(database, needed.service) &&
+        !catalog.is_object_in_doubt({Aspect::service, Action::alters, database, needed.service}))
+        report("service", needed.service);
+    if (needed.queue &&
+        catalog.has_queue(database, known_name(needed.queue->schema), needed.queue->name) == false)
+        report("queue", needed.queue->name);
+    for (auto const& contract : needed.contracts)
         if (!catalog.may_have_contract(database, spelled_contract(contract.text)))
             report("contract", contract.text);
     return complaints;
@@ -150,18 +183,18 @@ Complaints Session::remaining_references(Statement const& statement) {
     return {};
 }
 
-Session::Result Session::apply(Statement const& statement) {
+Session::Result Session::apply(Statement const& statement, bool is_settled) {
     auto& catalog = server();
     auto const changes = changes_of(statement, scope().database);
     auto const any_change = [&](auto const& test) {
         return std::any_of(changes.begin(), changes.end(), test);
     };
-    auto const* cause = paths_.doubt();
+    auto const* cause = is_settled ? nullptr : paths_.doubt();
     if (cause == nullptr && scope().database.empty() &&
         any_change([](Change const& one) { return one.database.empty(); }))
         cause = &scope().database_doubt;
     auto const& open = paths_.current().transactions;
-    if (implicit_since_ && open.most == 0) apply(Transaction{.is_implicit = true}, Place(*implicit_since_));
+    begin_implicit_transaction();
     auto const error = open.most > 0 && !is_transaction_implicit_ ? error_in_transaction(statement) : "";
     if (!error.empty() && open.fewest > 0) return {{{Severity::error, std::string(error)}}};
     Doubt const in_transaction{statement.place, "a statement that fails if a transaction is still open"};
@@ -175,19 +208,20 @@ Session::Result Session::apply(Statement const& statement) {
 
     Result result{missing_references(statement)};
     if (has_error(result.complaints)) {
-        auto const& service = changes.front().object;
-        catalog.facts(scope().database)
-            .doubts.add(Object::service, service, {statement.place, service, DoubtReason::service_dropped});
+        if (auto const* created = std::get_if<CreateService>(&statement.what))
+            catalog.facts(scope().database)
+                .doubts.add(Object::service, created->service.text,
+                            {statement.place, created->service.text, DoubtReason::service_dropped});
         return result;
     }
     for (auto& complaint : remaining_references(statement)) result.complaints.push_back(std::move(complaint));
     if (has_error(result.complaints)) return result;
     if (auto const* setting = std::get_if<Setting>(&statement.what); setting != nullptr && setting->database)
-        record_attempt({.database = setting->database->text});
+        record_attempt({.database = setting->database->text}, statement.place);
     Changes still_doubted;
     bool is_error_uncertain = false;
     for (auto const& change : changes) {
-        record_attempt(change);
+        record_attempt(change, statement.place);
         if (start_.precedes_export) catalog.add_attempt(change);
         doubt_named_databases(change, statement.place);
         if (open.most > 0) {
@@ -228,12 +262,16 @@ Session::Result Session::apply(Statement const& statement) {
 // A change in the unnamed database may apply to any other user database.
 void Session::doubt_named_databases(Change const& change, Place const& place) {
     if (change.database != unnamed_database) return;
-    for (auto& complaint : require_database(server(), change.database))
-        remarks_.add({place, complaint.severity, std::move(complaint.message)});
+    for (auto const& complaint : require_database(server(), change.database))
+        remarks_.add(complaint.at(place));
     work_.take(server().doubt_in_named_databases(change, {place, "", DoubtReason::missing_use}));
 }
 
-void Session::record_attempt(Change change) {
+// Even a script that never mentions Service Broker must name the databases that it changes intact.
+void Session::record_attempt(Change change, Place const& place) {
+    if (change.aspect != Aspect::queue_name &&
+        (has_lost_characters(change.database) || has_lost_characters(change.object)))
+        remarks_.add(undecodable(place));
     if (is_in_broker_file && change.database == unnamed_database) change.database.clear();
     if (start_.is_dry_run) attempts_.push_back(std::move(change));
 }
@@ -253,7 +291,7 @@ void Session::skip(std::vector<Statement> const& statements) {
 
 void Session::doubt(Changes changes, Doubt const& cause, bool on_all_servers) {
     if (!is_in_broker_file) std::erase_if(changes, is_unspecific);
-    for (auto const& change : changes) record_attempt(change);
+    for (auto const& change : changes) record_attempt(change, cause.place);
     // Ignore a rename unless it can apply to a known queue.
     std::erase_if(changes, [&](Change one) {
         if (one.aspect != Aspect::queue_name) return false;
@@ -274,42 +312,90 @@ void Session::doubt(Changes changes, Doubt const& cause, bool on_all_servers) {
     }
 }
 
-void Session::remove(std::shared_ptr<Sender> const& sender, Sender removal) {
-    if (paths_.current().transactions.most > 0 && !sender->removed_at) removed_senders_.push_back(sender);
-    *sender = std::move(removal);
+bool Session::defers_restriction(Statement const& statement, bool is_in_try) {
+    if (paths_.doubt() == nullptr) doubt_deferred_restrictions();
+    auto const change = paths_.doubt() != nullptr ? switched_by(statement, scope().database) : std::nullopt;
+    if (!change) return false;
+    bool const restricts = change->action == Action::removes;
+    std::tuple const fact(change->aspect, change->database, change->schema, change->object);
+    if (auto const earlier = deferred_.extract(fact);
+        earlier && (restricts || earlier.mapped().forks != paths_.count_forks()))
+        doubt(earlier.mapped().changes, earlier.mapped().cause);
+    // An error in a statement that is not evaluated could skip the reversal.
+    if (!restricts || is_in_try || paths_.current().transactions.most > 0) return false;
+    deferred_[fact] = {changes_of(statement, scope().database), *paths_.doubt(), paths_.count_forks()};
+    return true;
 }
 
-void Session::doubt_journal(std::size_t first, Doubt const& cause) {
-    for (auto const& sender : std::exchange(removed_senders_, {})) *sender = {.doubt = cause};
-    if (first >= journal_.size()) return;
+void Session::doubt_deferred_restrictions() {
+    for (auto const& one : std::exchange(deferred_, {})) doubt(one.second.changes, one.second.cause);
+}
+
+void Session::remove(std::shared_ptr<Sender> const& sender, Place const& place, bool is_replaced) {
+    if (!sender->removed_at) record_in_journal(sender);
+    sender->removed_at = place;
+    sender->is_replaced = is_replaced;
+}
+
+void Session::record_in_journal(std::shared_ptr<Sender> const& sender) {
+    begin_implicit_transaction();
+    if (paths_.current().transactions.most > 0) journaled_senders_.push_back(sender);
+}
+
+void Session::doubt_journal(Savepoint first, Doubt const& cause) {
+    for (; journaled_senders_.size() > first.senders; journaled_senders_.pop_back()) {
+        journaled_senders_.back()->removed_at.reset();
+        journaled_senders_.back()->doubt = cause;
+    }
+    if (first.changes >= journal_.size()) return;
     remarks_.add({cause.place, Severity::note,
                   fmt::format("not evaluated: {}; the facts that it changed are in doubt", summary(cause))});
-    work_.take(journal_.size() - first);
+    work_.take(journal_.size() - first.changes);
     auto& catalog = server();
-    for (auto i = first; i < journal_.size(); ++i) catalog.doubt_effect(journal_[i], cause);
+    for (auto i = first.changes; i < journal_.size(); ++i) catalog.doubt_effect(journal_[i], cause);
+}
+
+void Session::apply(SetOptions const& statement, Place const& place) {
+    using enum SetOptions::Option;
+    auto& options = scope().options;
+    bool const may_be_on = statement.is_on.value_or(true);
+    bool const may_be_off = !statement.is_on.value_or(false);
+    for (auto const option : statement.options) {
+        if (option == xact_abort) options.aborts_on_error = may_be_on;
+        if (option == ansi_nulls) options.has_legacy_comparison = may_be_off;
+        if (option == concat_null_yields_null) options.has_legacy_concatenation = may_be_off;
+        if (option == implicit_transactions)
+            options.implicit_transactions = may_be_on ? std::optional(place) : std::nullopt;
+    }
+    if (statement.precedes_data) begin_implicit_transaction();
+}
+
+void Session::begin_implicit_transaction() {
+    if (auto const& place = scope().options.implicit_transactions;
+        place && paths_.current().transactions.most == 0)
+        begin_transaction(*place, true);
+}
+
+void Session::begin_transaction(Place const& place, bool is_implicit) {
+    auto& open = paths_.current().transactions;
+    if (open.most == 0) {
+        open.first_change = journal_.size();
+        journaled_senders_.clear();
+        transaction_start_ = place;
+        is_transaction_implicit_ = is_implicit;
+    }
+    ++open.fewest;
+    ++open.most;
 }
 
 void Session::apply(Transaction const& statement, Place const& place) {
     auto& open = paths_.current().transactions;
     switch (statement.kind) {
-        case Transaction::Kind::set_explicit:
-            if (paths_.doubt() == nullptr) implicit_since_.reset();
-            return;
-        case Transaction::Kind::begin:
-            if (statement.is_implicit) implicit_since_ = place;
-            if (open.most == 0) {
-                open.first_change = journal_.size();
-                removed_senders_.clear();
-                transaction_start_ = place;
-                is_transaction_implicit_ = statement.is_implicit;
-            }
-            ++open.fewest;
-            ++open.most;
-            return;
+        case Transaction::Kind::begin: begin_implicit_transaction(); return begin_transaction(place, false);
         case Transaction::Kind::save:
             // After a SAVE that may not run, a rollback can go back to the earlier savepoint of that name.
             if (paths_.doubt() == nullptr || !savepoints_.contains(statement.name))
-                savepoints_[statement.name] = journal_.size();
+                savepoints_[statement.name] = {journal_.size(), journaled_senders_.size()};
             return;
         case Transaction::Kind::commit:
             if (open.fewest > 0) --open.fewest;
@@ -320,9 +406,9 @@ void Session::apply(Transaction const& statement, Place const& place) {
     if (open.most == 0) return;
     auto const savepoint = statement.name.empty() ? savepoints_.end() : savepoints_.find(statement.name);
     Doubt const cause{place, "a transaction with ROLLBACK"};
-    if (savepoint != savepoints_.end() && savepoint->second >= open.first_change)
+    if (savepoint != savepoints_.end() && savepoint->second.changes >= open.first_change)
         return doubt_journal(savepoint->second, cause);
-    doubt_journal(open.first_change, cause);
+    doubt_journal({open.first_change}, cause);
     open = {};
 }
 

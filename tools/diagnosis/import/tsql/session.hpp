@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -41,11 +42,27 @@ public:
         /// Set if the statement may fail, depending on facts in doubt.
         std::optional<Doubt> may_fail = {};
     };
-    /// Executes a catalog statement if it is known to run. Otherwise doubts the facts that it would change.
-    Result apply(Statement const& statement);
+    /// Executes a catalog statement if it is known to run, or if it `is_settled`: it runs whenever it has an
+    /// effect. Otherwise doubts the facts that it would change.
+    Result apply(Statement const& statement, bool is_settled = false);
     void apply(Transaction const& statement, Place const& place);
-    /// Drops or replaces a procedure, trigger or event notification. A rollback puts the removal in doubt.
-    void remove(std::shared_ptr<Sender> const& sender, Sender removal);
+    void apply(SetOptions const& statement, Place const& place);
+    /// Begins a transaction if IMPLICIT_TRANSACTIONS may be on and none is open.
+    void begin_implicit_transaction();
+
+    /// SINGLE_USER ... MULTI_USER leaves no restriction behind, whether or not the two run. So this defers
+    /// the doubt of a restriction that may not run, and returns true. A reversal on the same paths cancels
+    /// it.
+    bool defers_restriction(Statement const& statement, bool is_in_try);
+    /// Call this before anything reads the facts.
+    void doubt_deferred_restrictions();
+
+    /// Drops or replaces a procedure, trigger or event notification.
+    void remove(std::shared_ptr<Sender> const& sender, Place const& place, bool is_replaced = false);
+    /// Call this before creating or removing one. A rollback puts its existence in doubt.
+    void record_in_journal(std::shared_ptr<Sender> const& sender);
+    /// The errors for a statement that needs a queue, contract or service that is known to be missing.
+    Complaints missing_references(Statement const& statement);
     /// The error for dropping a queue or contract that a service is known to use.
     Complaints remaining_references(Statement const& statement);
     /// Registers the names of the queues in a batch of the script, before any batch runs.
@@ -65,15 +82,23 @@ public:
 
     /// Whether the file of the running statement mentions Service Broker.
     bool is_in_broker_file = false;
-    /// As in SessionState.
-    bool has_legacy_nulls = false;
 
 private:
-    // The error for a service on a queue or contract that does not exist.
-    Complaints missing_references(Statement const& statement);
+    // The sizes of `journal_` and `journaled_senders_`.
+    struct Savepoint {
+        std::size_t changes = 0;
+        std::size_t senders = 0;
+    };
+    struct DeferredRestriction {
+        Changes changes;
+        Doubt cause;
+        std::size_t forks = 0;
+    };
+
+    void begin_transaction(Place const& place, bool is_implicit);
     void doubt_named_databases(Change const& change, Place const& place);
-    void record_attempt(Change change);
-    void doubt_journal(std::size_t first, Doubt const& cause);
+    void record_attempt(Change change, Place const& place);
+    void doubt_journal(Savepoint first, Doubt const& cause);
 
     ScriptStart const& start_;
     Servers& servers_;
@@ -84,14 +109,15 @@ private:
     std::size_t doubted_ = 0;
     std::vector<Definition> definitions_;
     Changes attempts_;  // of a dry run
-    // The effects of the statements that ran in a transaction. A savepoint is an index into them.
+    // The effects of the statements that ran in a transaction.
     Changes journal_;
-    std::map<std::string, std::size_t> savepoints_;
-    std::vector<std::shared_ptr<Sender>> removed_senders_;  // by the open transaction
+    std::map<std::string, Savepoint> savepoints_;
+    std::vector<std::shared_ptr<Sender>> journaled_senders_;  // created or removed by the open transaction
     Place transaction_start_;
     bool is_transaction_implicit_ = false;
-    std::optional<Place> implicit_since_;  // SET IMPLICIT_TRANSACTIONS ON
-    std::set<std::string> queue_names_;    // in lowercase
+    // By aspect, database, schema and object.
+    std::map<std::tuple<Aspect, std::string, std::string, std::string>, DeferredRestriction> deferred_;
+    std::set<std::string> queue_names_;  // in lowercase
 };
 
 }  // namespace ssbroute::formats

@@ -44,6 +44,14 @@ bool is_curly_quote(std::string_view text) {
     return first == "\u2018" || first == "\u2019" || first == "\u201C" || first == "\u201D";
 }
 
+// With its end: a line feed with any carriage returns before it, or carriage returns alone.
+std::string_view first_line(std::string_view text) {
+    auto end = std::find_if(text.begin(), text.end(), [](char c) { return c == '\n' || c == '\r'; });
+    end = std::find_if(end, text.end(), [](char c) { return c != '\r'; });
+    if (end != text.end() && *end == '\n') ++end;
+    return text.substr(0, static_cast<std::size_t>(end - text.begin()));
+}
+
 Connection connection(std::string server, Place place) {
     Connection result;
     std::string_view rest = server;
@@ -90,13 +98,14 @@ private:
     void read_file(Source const& source) {
         files_.push_back({source.name, {batch_.add_file(source.name)}, liquibase::is_changelog(source.text)});
         file().changeset_start = script_.steps.size();
-        std::string_view text = source.text;
+        auto const whole_text = without_markers(source.text);
+        std::string_view text = whole_text;
         while (!text.empty() && !has_left_ && script_.elements() <= most_elements) {
             if (within_ == Within::code) text = without_leading_marks(text);
-            auto const end = text.find('\n');
-            auto const line = text.substr(0, end == std::string_view::npos ? text.size() : end + 1);
+            auto const line = first_line(text);
             text.remove_prefix(line.size());
-            auto const next_line = file().position.line + 1;
+            auto const breaks = line.ends_with('\r') ? std::count(line.begin(), line.end(), '\r') : 1;
+            auto const next_line = file().position.line + static_cast<std::uint64_t>(breaks);
             if (file().is_changelog)
                 read_changelog_line(line);
             else
@@ -115,11 +124,8 @@ private:
         if (file().changelog.doubt()) script_.reported.back().certainty = Certainty::assumed;
     }
 
-    // Characters that decoding lost are harmless only in a comment, a string or a quoted name.
-    void require_intact(std::string_view code) {
-        if (has_left_ || !has_lost_characters(code)) return;
-        script_.reported.push_back(undecodable(here()));
-        has_left_ = true;
+    void record_loss(bool has_lost_character) {
+        if (has_lost_character && !script_.lost_character) script_.lost_character = here();
     }
 
     void read_line(std::string_view line) {
@@ -131,7 +137,7 @@ private:
                 return execute(*command);
             }
             if (auto const prose = tsql::leading_prose(without_end); !prose.empty()) {
-                require_intact(prose);
+                record_loss(has_lost_characters(prose));
                 report(Severity::note, fmt::format("skipped as prose: {}", tsql::excerpt(prose)));
                 file().position = behind(file().position, prose);
                 line.remove_prefix(prose.size());
@@ -221,7 +227,7 @@ private:
 
     void execute(SqlcmdLine const& line) {
         using enum SqlcmdLine::Command;
-        require_intact(line.word + line.variable);
+        record_loss(line.has_lost_code);
         switch (line.command) {
             case go: return go_on(line.times);
             case malformed_go:
@@ -289,7 +295,7 @@ private:
     // The argument stays as it is written if its value is unknown.
     std::string expanded_argument(std::string const& written) {
         auto text = replaced(written);
-        require_intact(text);
+        record_loss(has_lost_characters(text));
         if (!has_unknown_text(text)) return text;
         report(Severity::warning, "this command uses a variable that sqlcmd sets; give its value with -v");
         return written;
@@ -366,7 +372,7 @@ private:
     // The characters that end a run of others, by what they are within.
     [[nodiscard]] std::string_view interesting() const {
         switch (within_) {
-            case Within::code: return "'\"[-/$<\\\xE2\xEF";
+            case Within::code: return "'\"[-/$<\\\xE2";
             case Within::comment: return "*/";
             case Within::string: return "'$<";
             case Within::bracketed_name: return "]$<";
@@ -390,8 +396,6 @@ private:
         // The delimiter that was looked for; doubled, it stands for itself.
         bool const is_doubled = rest.size() > 1 && rest[1] == rest[0];
         if (!is_doubled) within_ = Within::code;
-        // In a double-byte code page, the first `]` can be the second byte of a character.
-        if (is_doubled && rest[0] == ']' && position_ >= 3) require_intact(line_.substr(position_ - 3, 3));
         position_ += is_doubled ? std::size_t{2} : std::size_t{1};
     }
 
@@ -415,7 +419,6 @@ private:
         auto const reference = rest.substr(0, name->size() + 3);
         take();
         if (auto const* const value = value_of(*name)) {
-            if (within_ == Within::code) require_intact(*value);
             used_in_batch_[std::string(*name)].emplace_back(batch_.count_pieces(), *value);
             bool const is_nested = value->starts_with(nested_value);
             if (is_nested) batch_.unknown_value = "a SQLCMD variable whose value refers to another";
@@ -453,7 +456,6 @@ private:
             return;
         }
         has_code_ = true;
-        require_intact(rest.substr(0, 3));
         if (two == "\\_") refuse("\\_ is a Markdown escape; remove the backslash");
         if (is_curly_quote(rest)) {
             refuse("a curly quote is not valid in T-SQL; replace it with a straight quote (')");
@@ -470,7 +472,7 @@ private:
     static std::size_t curly_length(std::string_view rest) {
         for (std::size_t length = 3; length < rest.size(); ++length) {
             if (is_curly_quote(rest.substr(length))) return length + 3;
-            if (rest[length] == '\n') return length;
+            if (rest[length] == '\n' || rest[length] == '\r') return length;
         }
         return rest.size();
     }

@@ -47,6 +47,8 @@ struct MissingInclude {
 struct Script {
     std::vector<std::variant<Batch, Connection, OnError, MissingInclude>> steps;
     std::vector<Reported> reported;
+    /// The first character that decoding lost in a command or in prose. The parser finds those in batches.
+    std::optional<Place> lost_character = std::nullopt;
 
     /// Reading stops once this exceeds `most_elements`.
     [[nodiscard]] std::size_t elements() const {

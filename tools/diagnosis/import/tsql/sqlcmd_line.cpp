@@ -23,15 +23,17 @@ struct blank : sor<one<' ', '\t', '\r'>, pegtl::utf8::bom> {};
 struct blanks : star<blank> {};
 struct comment : sor<line_comment, seq<pegtl::string<'/', '*'>, pegtl::until<pegtl::string<'*', '/'>>>> {};
 struct end : seq<blanks, opt<comment>, blanks, eof> {};
+/// Before a command and after GO, a lost character is usually a no-break space.
+struct margin : star<sor<blank, lost_code>> {};
 
 // GO [count]
 struct count : plus<pegtl::digit> {};
 struct go_word : keyword<"GO"> {};
-struct go : seq<blanks, go_word, opt<plus<blank>, count>, end> {};
-struct malformed_go : seq<blanks, go_word, star<pegtl::any>> {};
+struct go : seq<margin, go_word, margin, opt<count>, end> {};
+struct malformed_go : seq<margin, go_word, star<pegtl::any>> {};
 
 // :setvar name ["value" | value]
-struct variable_name : plus<sor<word_part, one<'-', '.'>>> {};
+struct variable_name : plus<sor<word_part, lost_code, one<'-', '.'>>> {};
 struct quoted_text : star<sor<pegtl::two<'"'>, pegtl::not_one<'"'>>> {};
 struct quoted : seq<one<'"'>, quoted_text, one<'"'>> {};
 struct bare_text : plus<not_at<sor<blank, one<'"'>>>, pegtl::any> {};
@@ -69,7 +71,7 @@ struct command : seq<one<':'>, blanks, at<command_word>,
                          on_error_ignore, without_effect, malformed, unknown>> {};
 struct without_colon : sor<leave, leave_behind, reset, seq<at<sor<pegtl::two<'!'>, edit>>, without_effect>> {
 };
-struct all : sor<go, malformed_go, seq<blanks, sor<command, without_colon>>> {};
+struct all : sor<go, malformed_go, seq<margin, sor<command, without_colon>>> {};
 
 template <typename Rule>
 struct action : pegtl::nothing<Rule> {};
@@ -105,6 +107,10 @@ struct action<malformed> : is<SqlcmdLine::Command::malformed> {};
 template <>
 struct action<unknown> : is<SqlcmdLine::Command::unknown> {};
 
+template <>
+struct action<lost_code> {
+    static void apply0(SqlcmdLine& line) { line.has_lost_code = true; }
+};
 template <>
 struct action<count> {
     template <typename Input>
@@ -157,7 +163,7 @@ struct action<without_colon> : takes_word {};
 }  // namespace line
 
 // `$(name)`
-struct reference_name : plus<sor<word_part, one<'-', '.'>>> {};
+struct reference_name : plus<sor<word_part, lost_character, one<'-', '.'>>> {};
 struct reference : seq<pegtl::string<'$', '('>, reference_name, one<')'>> {};
 
 // <name, type, default>
@@ -173,7 +179,7 @@ std::optional<SqlcmdLine> sqlcmd_line(std::string_view text) {
     // Most lines are not: what these begin with tells.
     auto const first = text.find_first_not_of(" \t\r");
     if (first == std::string_view::npos) return std::nullopt;
-    if (std::string_view(":!gGeEqQrR").find(text[first]) == std::string_view::npos) return std::nullopt;
+    if (std::string_view(":!gGeEqQrR\xEF").find(text[first]) == std::string_view::npos) return std::nullopt;
 
     SqlcmdLine result;
     pegtl::memory_input<pegtl::tracking_mode::lazy, pegtl::eol::lf, char const*> in(text.data(), text.size(),

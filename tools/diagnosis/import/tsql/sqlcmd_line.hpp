@@ -36,6 +36,8 @@ struct SqlcmdLine {
     std::optional<std::string> argument = std::nullopt;
     /// Of GO.
     std::size_t times = 1;
+    /// Decoding lost a character outside its argument and its comment.
+    bool has_lost_code = false;
 };
 
 /// What sqlcmd makes of a line without its end; nothing: it is for the server. Not to be asked

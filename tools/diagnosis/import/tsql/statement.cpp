@@ -31,6 +31,17 @@ bool any_statement(std::vector<Statement> const& statements, StatementTest const
 std::string shown(std::string text) {
     for (auto at = text.find(unknown_text); at != std::string::npos; at = text.find(unknown_text, at))
         text.replace(at, unknown_text.size(), "...");
+    auto const marker = unnamed_endpoint.substr(unnamed_endpoint.rfind(')') + 1);
+    for (auto at = text.find(marker); at != std::string::npos; at = text.find(marker, at))
+        text.erase(at, marker.size());
+    return text;
+}
+
+std::string without_markers(std::string text) {
+    constexpr std::string_view first_bytes = "\xEF\xB7";
+    for (auto at = text.find(first_bytes); at != std::string::npos; at = text.find(first_bytes, at + 1))
+        if (auto const character = text.substr(at, 3); character >= "\uFDD0" && character <= "\uFDEF")
+            text.replace(at, 3, "\uFFFD");
     return text;
 }
 

@@ -22,18 +22,23 @@
 
 namespace ssbroute::formats {
 
-/// Stands for a piece of dynamic SQL that is only known at run time. The grammar reads this noncharacter as a
-/// letter, so the known pieces around it can be parsed.
+// The two markers below have noncharacters, which `without_markers` keeps out of the input.
+
+/// Stands for a piece of dynamic SQL that is only known at run time. The grammar reads it as a letter, so the
+/// known pieces around it can be parsed.
 inline constexpr std::string_view unknown_text = "\uFDD0";
 
 inline bool has_unknown_text(std::string_view text) {
     return text.find(unknown_text) != std::string_view::npos;
 }
-/// The text for a message, with `...` for each unknown piece.
+/// The text for a message, with `...` for each unknown piece and without other markers.
 std::string shown(std::string text);
 
 /// What a script gets when it looks up the endpoint's name and no file gives it.
-inline constexpr std::string_view unnamed_endpoint = "(the Service Broker endpoint)";
+inline constexpr std::string_view unnamed_endpoint = "(the Service Broker endpoint)\uFDD2";
+
+/// Replaces the noncharacters U+FDD0 to U+FDEF, so that they count as lost characters.
+std::string without_markers(std::string text);
 
 struct Statement;
 struct Condition;
@@ -54,6 +59,7 @@ struct Operand {
         current_database,   ///< DB_NAME()
         identifier_column,  ///< `service_broker_guid`, which has a value only in the queries below
         endpoint_name,      ///< the name of the Service Broker endpoint
+        server_name,        ///< @@SERVERNAME
         last_error,         ///< @@ERROR
         transaction_count,  ///< @@TRANCOUNT
         transaction_state,  ///< XACT_STATE()
@@ -234,6 +240,13 @@ struct Setting {
     std::optional<Name> database = std::nullopt;
 };
 
+/// ALTER QUEUE without STATUS, or one that turns activation on. STATUS is a Setting.
+struct AlterQueue {
+    QueueName queue;
+    std::optional<Name> database = std::nullopt;
+    bool activates = false;
+};
+
 /// A statement that is not simulated, or could not be parsed, or has an undefined SQLCMD variable.
 struct Unsimulated {
     std::string description;
@@ -276,10 +289,13 @@ struct CreateEventNotification {
 
 /// DROP PROCEDURE, DROP TRIGGER or DROP EVENT NOTIFICATION.
 struct DropSender {
+    enum class Kind : std::uint8_t { procedure, trigger, notification };
+
     /// As in Server::sender.
     std::string schema;
     std::string name;
     bool is_of_server = false;
+    Kind kind = Kind::procedure;
 };
 
 // Variables and strings that are executed.
@@ -351,6 +367,8 @@ struct Module {
     std::string name = {};
     /// The parts of its text that the client may send as statements of their own.
     std::vector<std::pair<std::string, Place>> split_off = {};
+    /// The services that its body creates, outside dynamic SQL.
+    std::vector<std::string> created_services = {};
 };
 
 /// IF ... ELSE IF ... ELSE ...
@@ -385,17 +403,27 @@ struct Jump {
     std::string label = {};
 };
 
-/// SET ANSI_NULLS OFF or SET CONCAT_NULL_YIELDS_NULL OFF.
-struct LegacyNulls {};
+/// SET with a list of options. NOEXEC and PARSEONLY are a Jump.
+struct SetOptions {
+    enum class Option : std::uint8_t {
+        xact_abort,
+        implicit_transactions,
+        ansi_nulls,
+        concat_null_yields_null
+    };
+
+    std::vector<Option> options;
+    /// Empty if it is only known at run time.
+    std::optional<bool> is_on;
+    /// A later statement of the batch may begin an implicit transaction before the option changes again.
+    bool precedes_data = false;
+};
 
 struct Transaction {
-    /// `set_explicit` is SET IMPLICIT_TRANSACTIONS OFF.
-    enum class Kind : std::uint8_t { begin, save, commit, roll_back, set_explicit };
+    enum class Kind : std::uint8_t { begin, save, commit, roll_back };
     Kind kind = Kind::begin;
     /// Of the transaction or savepoint, as written.
     std::string name = {};
-    /// SET IMPLICIT_TRANSACTIONS ON, after which the transaction starts with some later statement.
-    bool is_implicit = false;
 };
 
 // Conditions.
@@ -409,7 +437,13 @@ enum class QueriedView : std::uint8_t {
     contract_usages,
     bindings,
     queues,
-    objects
+    objects,
+    // The rows of the following views are not tracked. They only show what a DROP's condition tests.
+    modules,
+    procedures,
+    triggers,
+    notifications,
+    server_notifications,
 };
 
 /// Whether a catalog view has a row: SELECT ... FROM [database.]sys.routes WHERE ... AND ...
@@ -494,15 +528,21 @@ struct Statement {
                  CreateService, AlterService, DropService, Setting, SetEndpoint, DropEndpoint, BeginDialog,
                  CreateEventNotification, Assignment, ExecuteString, Block, Try, Module, If, While, Jump,
                  Transaction, Unsimulated, ProcedureCall, CreateContract, DropContract, DropSender,
-                 LegacyNulls>
+                 SetOptions, AlterQueue>
         what;
+};
+
+/// What a condition reads, whether or not it can be evaluated.
+struct ConditionInputs {
+    bool catalog = false;  ///< a catalog view, OBJECT_ID or DB_ID
+    bool table = false;
+    bool variable = false;
 };
 
 struct If::Branch {
     Condition condition;
     std::vector<Statement> statements;
-    /// The condition reads no table or variable, and the statements raise an error.
-    bool checks_server = false;
+    ConditionInputs reads = {};
 };
 
 /// Whether the test holds for a statement or for one in it. The body of a module does not count.

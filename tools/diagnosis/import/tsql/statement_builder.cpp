@@ -4,22 +4,19 @@
 #include <fmt/format.h>
 #include <iterator>
 #include <limits>
+#include <map>
 #include <optional>
 #include <set>
 #include <string_view>
 #include <unordered_map>
 #include <utility>
 
-#include "diagnosis/import/tsql/broker_text.hpp"
 #include "diagnosis/import/tsql/classifier.hpp"
 #include "diagnosis/import/tsql/condition_builder.hpp"
 #include "diagnosis/import/tsql/excerpt.hpp"
 #include "diagnosis/import/tsql/expression_builder.hpp"
-#include "diagnosis/import/tsql/liquibase.hpp"
-#include "diagnosis/import/tsql/parse.hpp"
+#include "diagnosis/import/tsql/outline.hpp"
 #include "diagnosis/import/tsql/text_length.hpp"
-#include "diagnosis/import/tsql/token_searches.hpp"
-#include "diagnosis/import/tsql/tokens.hpp"
 #include "model/ascii.hpp"
 #include "text/whole_number.hpp"
 
@@ -68,8 +65,6 @@ std::optional<Jump::Kind> jump(Kind kind) {
         case Kind::throw_error: return Jump::Kind::throw_error;
         case Kind::leave_loop: return Jump::Kind::leave_loop;
         case Kind::next_round: return Jump::Kind::next_round;
-        case Kind::stop_executing: return Jump::Kind::stop_executing;
-        case Kind::go_on_executing: return Jump::Kind::go_on_executing;
         default: return std::nullopt;
     }
 }
@@ -78,23 +73,39 @@ std::optional<Transaction::Kind> transaction(Kind kind) {
     switch (kind) {
         case Kind::begin_transaction: return Transaction::Kind::begin;
         case Kind::save_transaction: return Transaction::Kind::save;
-        case Kind::explicit_transactions: return Transaction::Kind::set_explicit;
         case Kind::commit: return Transaction::Kind::commit;
         case Kind::roll_back: return Transaction::Kind::roll_back;
         default: return std::nullopt;
     }
 }
 
-// Whether a condition reads a variable, or a table other than a catalog view.
-bool reads_data(std::string_view condition) {
-    Tokens const tokens(condition);
-    for (std::size_t at = 0; at < tokens.size(); ++at) {
-        bool const is_variable = tokens[at].starts_with('@') && !tokens[at].starts_with("@@");
-        bool const is_catalog =
-            ascii::lower(tokens.name(at + 1)) == "sys" || ascii::lower(tokens.name(at + 3)) == "sys";
-        if (is_variable || (tokens.is(at, {"FROM", "JOIN"}) && !is_catalog)) return true;
+// The offsets of the BEGIN DIALOG statements whose handle gets a timer, but no SEND.
+std::set<std::uint32_t> timer_only_dialogs(SourceText const& source, SyntaxTree const& tree) {
+    // Several dialogs can await one use, as in the branches of an IF. A dialog after a use starts anew.
+    struct Handle {
+        std::vector<std::uint32_t> dialogs = {};
+        bool has_timer = false;
+        bool has_send = false;
+    };
+    std::map<std::string, Handle> handles;
+    std::set<std::uint32_t> found;
+    auto const finish = [&](Handle& handle) {
+        if (handle.has_timer && !handle.has_send) found.insert(handle.dialogs.begin(), handle.dialogs.end());
+        if (handle.has_timer || handle.has_send) handle = {};
+    };
+    auto const handle = [&](Node const& variable) -> Handle& {
+        return handles[ascii::lower(source.text(variable))];
+    };
+    for (auto const& node : tree.all()) {
+        if (node.kind == Kind::timer) handle(children(node).front()).has_timer = true;
+        if (node.kind == Kind::send)
+            for (auto const& variable : children(node)) handle(variable).has_send = true;
+        if (node.kind != Kind::begin_dialog) continue;
+        finish(handle(children(node).front()));
+        handle(children(node).front()).dialogs.push_back(node.begin);
     }
-    return false;
+    for (auto& one : handles) finish(one.second);
+    return found;
 }
 
 // The ON or OFF of a statement.
@@ -115,10 +126,6 @@ bool has_one_assignment(Node const& select) {
     std::size_t count = 0;
     for (auto const& child : children(select)) count += child.kind == Kind::assignment ? 1U : 0U;
     return count == 1;
-}
-
-bool mentions_dialog(std::string_view text) {
-    return has_phrase(text, "begin dialog") || has_phrase(text, "create event notification");
 }
 
 // SQL Server ignores trailing spaces, such as the padding of a char(n), when it looks up a database.
@@ -142,6 +149,7 @@ public:
           conditions_(source_),
           findings_(built.findings),
           damaged_(built.damaged),
+          timer_only_dialogs_(timer_only_dialogs(source_, tree)),
           elements_(built.elements),
           most_(most) {
         count(tree.size() + tree.errors.size() * elements_of_a_statement);
@@ -162,6 +170,20 @@ public:
                 handle_refused(node, statements, added);
         }
         return statements;
+    }
+
+    // A parameter without a constant as its default has an unknown value.
+    std::vector<Assignment> parameters(Node const& header) {
+        std::vector<Assignment> result;
+        for (auto const& parameter : children(header)) {
+            auto const parts = children(parameter);
+            auto const* const value = parts.find(Kind::expression);
+            bool const is_known = value != nullptr && !known_name(std::string(source_.text(*value))).empty();
+            result.push_back({.variable = source_.variable(parts.front()),
+                              .value = is_known ? expressions_.expression(*value) : other(parameter, ""),
+                              .type = expressions_.text_type(*parts.find(Kind::type), 1)});
+        }
+        return result;
     }
 
 private:
@@ -217,25 +239,26 @@ private:
     // SQL Server may or may not accept what the grammar does not.
     void add_malformed(Node const& node, Statements& statements) {
         auto const place = source_.place(node);
-        count(source_.text(node).size() / 2);  // its tokens
-        Tokens const tokens(source_.text(node));
+        count(source_.text(node).size() / 2);  // its outline
         Statement unparsed{
             place, Unsimulated{has_client_value(node) ? "a statement with " + source_.batch().unknown_value
                                                       : "syntax error",
                                std::string(source_.text(node)),
                                {}}};
-        // The syntax error is not reported if an unknown piece may have caused it.
-        if (has_unknown_text(source_.text(node)) && mentions_dialog(source_.text(node)))
-            report_omitted_dialog(node.begin, "a part of its statement is only known at run time");
         bool matters = !changes_of(unparsed, "").empty();
         if (matters) statements.push_back(std::move(unparsed));
-        for (std::size_t at = 0; at < tokens.size(); ++at) {
-            matters = matters || tokens.is(at, {"DIALOG", "EXEC", "EXECUTE", "NOTIFICATION", "USE"});
-            if (tokens.is(at, {"SET", "SELECT", "DECLARE"}) && tokens[at + 1].starts_with('@'))
-                put(node, statements, Assignment{{std::string(tokens[at + 1]), place}, other(node, "")});
+        auto const outline = syntax_tree(source_.text(node), Syntax::outline);
+        for (auto const& part : outline.roots()) {
+            matters = matters || part.kind == Kind::execute || part.kind == Kind::use_database;
+            if (part.kind == Kind::touched)
+                put(node, statements,
+                    Assignment{
+                        {std::string(source_.text(node).substr(part.begin, part.end - part.begin)), place},
+                        other(node, "")});
+            // USE $(undefined)
+            if (part.kind == Kind::use_database && part.begin == 0 && !children(part).empty())
+                put(node, statements, UseDatabase{{std::string(unknown_text), place}});
         }
-        if (tokens.is(0, {"USE"}) && tokens[1] == "$")
-            put(node, statements, UseDatabase{{std::string(unknown_text), place}});
         statements_in(node, statements);
         if (matters) damaged_.push_back({node.begin, node.end});
     }
@@ -254,10 +277,7 @@ private:
 
     void report_omitted_dialog(std::uint32_t offset, std::string_view reason) {
         count(elements_of_a_statement);
-        findings_.push_back({.offset = offset,
-                             .severity = Severity::note,
-                             .message = fmt::format("{}{}", dialog_not_evaluated, reason),
-                             .is_omission = true});
+        findings_.push_back(omitted_dialog(offset, reason));
     }
 
     void reject_batch(Node const& node, std::string message) {
@@ -270,22 +290,9 @@ private:
         statements.push_back({source_.place(node), std::move(what)});
     }
 
-    // Names that lost characters in decoding cannot be told apart.
-    std::string intact(Node const& node, std::string name) {
-        if (has_lost_characters(name)) {
-            count(elements_of_a_statement);
-            findings_.push_back({.offset = node.begin,
-                                 .severity = Severity::warning,
-                                 .message = std::string(not_utf_8),
-                                 .is_omission = true});
-        }
-        return name;
-    }
-
     // A name that the server takes.
     Name name(Node const& node) {
         auto result = source_.name(node);
-        intact(node, result.text);
         if (result.text.empty()) fail(node, "a name cannot be empty");
         if (SourceText::length(result.text) > sysname_length)
             fail(node, fmt::format("message 103: the name that begins with '{}' is longer than {} characters",
@@ -310,9 +317,7 @@ private:
     void add(Node const& node, Statements& statements) {
         if (auto const kind = jump(node.kind)) return put(node, statements, Jump{*kind});
         if (auto const kind = transaction(node.kind))
-            return put(node, statements,
-                       Transaction{*kind, first_child(node),
-                                   has_phrase(source_.text(node), "implicit_transactions")});
+            return put(node, statements, Transaction{*kind, first_child(node)});
         switch (node.kind) {
             case Kind::use_database: return put(node, statements, UseDatabase{as_database(name_in(node))});
             case Kind::create_route: return add_create_route(node, statements);
@@ -367,7 +372,7 @@ private:
             case Kind::hidden_notification:
                 return report_omitted_dialog(node.begin,
                                              "it is an event notification in a procedure or trigger");
-            case Kind::legacy_nulls: return put(node, statements, LegacyNulls());
+            case Kind::set_options: return add_options(node, statements);
             case Kind::go_to:
             case Kind::label: return add_goto_or_label(node, statements);
             case Kind::malformed: return add_malformed(node, statements);
@@ -387,7 +392,7 @@ private:
             if (option.kind == Kind::lifetime)
                 definition.lifetime = whole_number(value);
             else
-                text_of(definition, option.kind) = intact(value, source_.string(value));
+                text_of(definition, option.kind) = source_.string(value);
         }
         return definition;
     }
@@ -480,23 +485,17 @@ private:
         return {schema ? schema->text : "", parts.back()->text};
     }
 
-    QueueName queue_name(Node const& node) {
-        auto queue = schema_and_name(node);
-        intact(node, queue.schema + queue.name);
-        return queue;
-    }
-
     void add_create_service(Node const& node, Statements& statements) {
         put(node, statements,
             CreateService{name_in(node), contracts(node, Kind::contract),
-                          queue_name(*children(node).find(Kind::qualified_name))});
+                          schema_and_name(*children(node).find(Kind::qualified_name))});
     }
 
     void add_alter_service(Node const& node, Statements& statements) {
         AlterService statement{name_in(node), contracts(node, Kind::contract),
                                contracts(node, Kind::dropped_contract)};
         if (auto const* const new_queue = children(node).find(Kind::qualified_name))
-            statement.queue = queue_name(*new_queue);
+            statement.queue = schema_and_name(*new_queue);
         put(node, statements, std::move(statement));
     }
 
@@ -538,18 +537,24 @@ private:
 
     void add_queue(Node const& node, Statements& statements) {
         auto is_enabled = switch_in(node);
-        if (node.kind == Kind::alter_queue && !is_enabled.has_value()) return;
         if (node.kind == Kind::create_queue) is_enabled = is_enabled.value_or(true);
-        auto const& full_name = children(node).front();
+        auto const queue = schema_and_name(children(node).front());
+        auto const database = database_in(source_.qualified_name(children(node).front()));
+        if (node.kind == Kind::alter_queue) {
+            auto const* const activation = children(node).find(Kind::activation);
+            bool const activates = activation != nullptr && switch_in(*activation).value_or(false);
+            if (activates || !is_enabled.has_value())
+                put(node, statements, AlterQueue{queue, database, activates});
+            if (!is_enabled.has_value()) return;
+        }
         put(node, statements,
-            Setting{Setting::Queue{queue_name(full_name), is_enabled, node.kind == Kind::create_queue},
-                    database_in(source_.qualified_name(full_name))});
+            Setting{Setting::Queue{queue, is_enabled, node.kind == Kind::create_queue}, database});
     }
 
     void add_binding(Node const& node, Statements& statements) {
         Setting::Binding binding{name_in(node).text, std::nullopt};
         if (auto const* const service = children(node).find(Kind::string))
-            binding.service = intact(*service, source_.string(*service));
+            binding.service = source_.string(*service);
         put(node, statements, Setting{std::move(binding)});
     }
 
@@ -584,11 +589,7 @@ private:
         if (auto const* const contract = parts.find(Kind::contract))
             statement.contract = expressions_.operand(children(*contract).front());
         statement.is_encrypted = switch_in(node).value_or(true);
-        if (!timer_only_dialogs_)
-            timer_only_dialogs_ = has_phrase(source_.text(), "conversation timer")
-                                      ? timer_only_dialogs(source_.text())
-                                      : std::set<std::size_t>();
-        statement.is_timer_only = timer_only_dialogs_->contains(node.begin);
+        statement.is_timer_only = timer_only_dialogs_.contains(node.begin);
         put(node, statements, std::move(statement));
     }
 
@@ -609,15 +610,17 @@ private:
     }
 
     void add_dropped_senders(Node const& node, Statements& statements) {
+        auto kind = children(node).front().kind == Kind::procedure ? DropSender::Kind::procedure
+                                                                   : DropSender::Kind::trigger;
+        if (node.kind == Kind::drop_event_notification) kind = DropSender::Kind::notification;
         for (auto const& child : children(node)) {
             if (child.kind != Kind::qualified_name) continue;
             auto [schema, object] = schema_and_name(child);
-            if (node.kind == Kind::drop_event_notification) intact(child, object);
             if (schema.empty())
                 schema = node.kind == Kind::drop_module ? "dbo" : schema_of_notification(node);
             put(node, statements,
                 DropSender{std::move(schema), std::move(object),
-                           children(node).find(Kind::on_server) != nullptr});
+                           children(node).find(Kind::on_server) != nullptr, kind});
         }
     }
 
@@ -656,7 +659,7 @@ private:
         auto const& variable = children(node).front();
         Assignment result{source_.variable(variable), {}};
         auto const* const type = children(node).find(Kind::type);
-        if (type != nullptr) declared_type(result.variable) = type_in_declaration(source_.text(*type));
+        if (type != nullptr) declared_type(result.variable) = expressions_.text_type(*type, 1);
         result.type = declared_type(result.variable);
         result.is_declaration = type != nullptr;
         auto const* const value = children(node).find(Kind::expression);
@@ -742,8 +745,9 @@ private:
             auto const& argument = call.arguments[i];
             auto const parameter = ascii::lower(argument.variable.text);
             // The second parameter of sp_MSforeachdb is the placeholder, and more commands follow it.
-            bool const is_command =
-                is_foreach && (parameter.empty() ? i != 1 : parameter.find("command") != std::string::npos);
+            bool const is_command = is_foreach && (parameter.empty() ? i != 1
+                                                                     : parameter.starts_with("@command") ||
+                                                                           parameter.ends_with("command"));
             bool const is_statement = parameter == "@stmt" || parameter == "@statement" ||
                                       (i == 0 && !is_foreach && parameter != "@params");
             if (is_command || (is_statement && texts.empty()))
@@ -802,17 +806,33 @@ private:
         if (node.kind == Kind::go_to)
             put(node, statements, Jump{Jump::Kind::go_to, first_child(node)});
         else if (has_goto_)
-            put(node, statements, Jump{Jump::Kind::label, Tokens(source_.text(node)).name(0)});
+            put(node, statements, Jump{Jump::Kind::label, std::string(source_.text(node))});
     }
 
     If::Branch branch(Node const& node) {
         auto const parts = children(node);
         auto condition = conditions_.condition(parts.front());
         if (source_.is_refused(parts.front())) damaged_.push_back({parts.front().begin, parts.front().end});
-        auto body = all(parts.behind_front());
-        bool const checks_server =
-            any_statement(body, raises_error) && !reads_data(source_.text(parts.front()));
-        return {std::move(condition), std::move(body), checks_server};
+        return {std::move(condition), all(parts.behind_front()), conditions_.inputs(parts.front())};
+    }
+
+    void add_options(Node const& node, Statements& statements) {
+        using enum SetOptions::Option;
+        SetOptions statement{{}, switch_in(node), children(node).find(Kind::precedes_data) != nullptr};
+        bool stops_execution = false;
+        for (auto const& child : children(node)) {
+            auto const option = ascii::lower(source_.text(child));
+            if (option == "xact_abort") statement.options.push_back(xact_abort);
+            if (option == "concat_null_yields_null") statement.options.push_back(concat_null_yields_null);
+            if (option == "ansi_defaults" || option == "ansi_nulls") statement.options.push_back(ansi_nulls);
+            if (option == "ansi_defaults" || option == "implicit_transactions")
+                statement.options.push_back(implicit_transactions);
+            stops_execution |= option == "noexec" || option == "parseonly";
+        }
+        auto const is_on = statement.is_on;
+        if (stops_execution && is_on == false) put(node, statements, Jump{Jump::Kind::go_on_executing});
+        if (!statement.options.empty()) put(node, statements, std::move(statement));
+        if (stops_execution && is_on == true) put(node, statements, Jump{Jump::Kind::stop_executing});
     }
 
     void add_try(Node const& node, Statements& statements) {
@@ -859,10 +879,10 @@ private:
     }
 
     void add_module(Node const& node, Statements& statements) {
-        auto split_off = split_off_from(node);
-        if (split_off.empty()) report_missing_go(node);
-        report_quoted_dialogs(node);
-        Module module{.statements = all(children(node)), .split_off = std::move(split_off)};
+        Module module{.statements = all(children(node)), .split_off = split_off_from(node)};
+        for (auto const& child : children(node))
+            if (child.kind == Kind::hidden_service && !has_unknown_text(source_.text(child)))
+                module.created_services.push_back(first_child(child));
         bool const begins_dialogs =
             std::any_of(module.statements.begin(), module.statements.end(),
                         [](Statement const& one) { return std::holds_alternative<BeginDialog>(one.what); });
@@ -871,10 +891,7 @@ private:
             auto const parts = schema_and_name(*full_name);
             module.schema = parts.schema.empty() ? "dbo" : parts.schema;
             module.name = parts.name;
-            if (has_lost_characters(parts.schema + parts.name) && mentions_broker(source_.text(node)))
-                intact(*full_name, parts.schema + parts.name);
-            Tokens const head(source_.text().substr(node.begin, full_name->begin - node.begin));
-            if (head.is(head.size() - 1, {"PROC", "PROCEDURE"}))
+            if (children(node).front().kind == Kind::procedure)
                 module.procedure = {
                     "", module.schema, module.name,
                     std::string(source_.text().substr(full_name->end, node.end - full_name->end)),
@@ -884,38 +901,13 @@ private:
             put(node, statements, std::move(module));
     }
 
-    // A body extends to the end of its batch, even beyond the END that seems to close it.
-    void report_missing_go(Node const& module) {
-        auto const text = source_.text(module);
-        auto const definition = first_words(source_.text(), module.begin);
-        auto const end = has_broker_statement(text) ? closing_end(text) : std::nullopt;
-        if (end && has_broker_statement(text.substr(*end)))
-            findings_.push_back({module.begin + static_cast<std::uint32_t>(*end), Severity::warning,
-                                 fmt::format("the Service Broker statements after this END are still in the "
-                                             "body of the preceding {}, so they do not run; add GO after END",
-                                             definition)});
-        else if (auto const* const hidden = children(module).find(Kind::hidden_statement))
-            remark(
-                *hidden, Severity::note,
-                fmt::format("{} is in the body of the preceding {} and does not run; add GO to end the body",
-                            first_words(source_.text(), hidden->begin), definition));
-    }
-
     [[nodiscard]] std::vector<std::pair<std::string, Place>> split_off_from(Node const& module) const {
         std::vector<std::pair<std::string, Place>> parts;
         if (source_.batch().split != Batch::Split::at_semicolons) return parts;
-        for (auto const text : liquibase::statements_after_first(source_.text(module)))
+        for (auto const text : statements_after_first(source_.text(module)))
             parts.emplace_back(text, source_.batch().place_of(
                                          static_cast<std::size_t>(text.data() - source_.text().data())));
         return parts;
-    }
-
-    void report_quoted_dialogs(Node const& module) {
-        if (!mentions_dialog(source_.text(module))) return;
-        for (auto const token : split_into_tokens(source_.text(module)))
-            if (token.ends_with('\'') && mentions_dialog(token))
-                report_omitted_dialog(static_cast<std::uint32_t>(token.data() - source_.text().data()),
-                                      "it is in the dynamic SQL of a procedure or trigger");
     }
 
     SourceText source_;
@@ -923,19 +915,29 @@ private:
     ConditionBuilder conditions_;
     std::vector<Finding>& findings_;
     std::vector<Span>& damaged_;
+    std::set<std::uint32_t> timer_only_dialogs_;
     std::size_t& elements_;
     std::size_t most_;
     std::size_t errors_ = 0;
     bool has_goto_ = false;
-    std::optional<std::set<std::size_t>> timer_only_dialogs_;  // found when the first dialog needs them
     std::unordered_map<std::string, std::optional<TextType>> types_;  // by lowercase variable name
 };
 
 }  // namespace
 
+Finding omitted_dialog(std::uint32_t offset, std::string_view reason) {
+    return {.offset = offset,
+            .severity = Severity::note,
+            .message = fmt::format("dialog not evaluated: {}", reason),
+            .kind = RemarkKind::dialog_not_evaluated};
+}
+
 Built build_statements(Batch const& batch, SyntaxTree const& tree, std::size_t most) {
     Built built;
-    built.statements = StatementBuilder(batch, tree, built, most).all(tree.roots());
+    StatementBuilder builder(batch, tree, built, most);
+    if (auto const* const header = tree.roots().find(Kind::module_header))
+        built.parameters = builder.parameters(*header);
+    built.statements = builder.all(tree.roots());
     return built;
 }
 

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "diagnosis/import/catalog/reported.hpp"
@@ -20,8 +21,10 @@ struct Finding {
     /// A syntax error that SQL Server is known to raise, so none of the batch runs.
     bool rejects_batch = false;
     Certainty certainty = Certainty::certain;
-    bool is_omission = false;
+    RemarkKind kind = RemarkKind::other;
 };
+
+Finding omitted_dialog(std::uint32_t offset, std::string_view reason);
 
 /// A part of the batch, from `begin` up to `end`.
 struct Span {
@@ -37,6 +40,8 @@ struct Built {
     /// refused.
     std::vector<Span> damaged = {};
     std::size_t elements = 0;
+    /// As in Parsed.
+    std::vector<Assignment> parameters = {};
 };
 
 /// Throws TooLarge if the batch has more than `most` elements.

@@ -4,7 +4,9 @@
 #include <cassert>
 #include <cstddef>
 #include <cstdint>
-#include <string>
+#include <limits>
+#include <optional>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -26,12 +28,19 @@ enum class Kind : std::uint8_t {
     null,
     variable,
     current_database,
-    character,          // CHAR or NCHAR of a number
-    type,               // of a variable or a conversion
+    character,  // CHAR or NCHAR of a number
+    type,       // of a variable or a conversion
+    sysname_type,
+    varying_type,
+    padded_type,
+    max_length,
+    function,  // the name of a `text_function`
+    server_name,
+    one_row,            // TOP 1
     identifier_of,      // a query for service_broker_guid alone
     identifier_column,  // service_broker_guid
     database_row,       // FROM sys.databases WHERE name = ...
-    row_limit,          // the argument of TOP
+    row_limit,          // any other TOP
     endpoint_name,
     transaction_state,
     text_function,    // CAST, CONCAT, ISNULL, REPLACE and the like of expressions, or a subquery
@@ -82,6 +91,7 @@ enum class Kind : std::uint8_t {
     create_queue,
     alter_queue,
     drop_queue,
+    activation,
     create_master_key,
     drop_master_key,
     create_binding,
@@ -98,6 +108,8 @@ enum class Kind : std::uint8_t {
     switched_off,
     // Messages.
     begin_dialog,
+    send,
+    timer,
     create_event_notification,
     drop_event_notification,
     drop_module,
@@ -138,17 +150,18 @@ enum class Kind : std::uint8_t {
     label,
     leave_loop,
     next_round,
-    legacy_nulls,
+    set_options,
+    precedes_data,  // a later statement may begin an implicit transaction
     begin_transaction,
-    explicit_transactions,
     save_transaction,
     commit,
     roll_back,
     raise_error,  // with its severity and state, where they are numbers
-    stop_executing,
-    go_on_executing,
-    malformed,            // a statement with a syntax error
-    module_body,          // of CREATE PROCEDURE and the like: dialogs, and what assigns variables
+    malformed,    // a statement with a syntax error
+    module_body,  // of CREATE PROCEDURE and the like: dialogs, and what assigns variables
+    procedure,
+    module_header,
+    hidden_service,       // a CREATE SERVICE in it
     hidden_statement,     // a statement about routes in it
     malformed_dialog,     // a BEGIN DIALOG in it that cannot be parsed
     hidden_notification,  // a CREATE EVENT NOTIFICATION in it
@@ -164,6 +177,7 @@ enum class Kind : std::uint8_t {
     rows_compared,
     database_exists,
     object_exists,
+    object_has_id,
     is_null,
     comparison,
     unknown_condition,
@@ -185,10 +199,26 @@ enum class Kind : std::uint8_t {
     row_is_null,
     row_one_of,
     row_by_name,  // id = (SELECT id FROM view WHERE name = ...)
+    row_in_schema,
+    row_with_property,
     row_like,
     database_id,
     object_id,
+    // Outlines.
+    definition,  // of a verb, and of the kind of statement that creates such an object
+    adds,
+    alters,
+    removes,
+    any_statement,
+    piece,
+    end_of_block,
 };
+
+/// Whether the node is a statement about a database, an endpoint or a Service Broker object, or a part of
+/// one.
+constexpr bool is_broker_statement(Kind kind) {
+    return kind >= Kind::use_database && kind <= Kind::drop_event_notification && kind != Kind::authorization;
+}
 
 /// A part of the batch, and how many nodes it has below it: they follow it in the list.
 struct Node {
@@ -241,6 +271,9 @@ private:
 
 inline Nodes children(Node const& node) { return {&node + 1, &node + 1 + node.below}; }
 
+/// The node and everything below it, in the order of the text.
+inline std::span<Node const> subtree(Node const& node) { return {&node, std::size_t{node.below} + 1}; }
+
 /// Something that cannot be read.
 struct SyntaxError {
     /// Whether its text says what was expected, or all there is to say.
@@ -280,7 +313,13 @@ public:
     }
     [[nodiscard]] std::string_view text() const { return text_; }
     [[nodiscard]] Nodes roots() const { return {nodes_.data(), nodes_.data() + nodes_.size()}; }
+    [[nodiscard]] std::span<Node const> all() const { return nodes_; }
+    void record_lost_code(char const* at) {
+        if (!lost_code || offset(at) < *lost_code) lost_code = offset(at);
+    }
 
+    /// The offset of the first lost character outside comments, strings and quoted names.
+    std::optional<std::uint32_t> lost_code;
     /// How deep the rule that is being matched is nested.
     std::size_t depth = 0;
     /// A parenthesis or CASE is not closed; from then on none is looked for.
@@ -294,5 +333,13 @@ private:
     std::size_t most_nodes_;
     std::vector<Node> nodes_;
 };
+
+/// The start rules of the same names in grammar.hpp and outline_grammar.hpp.
+enum class Syntax : std::uint8_t { batch, procedure, outline, unknown_pieces, pieces, object_name };
+
+/// Keeps whatever is complete before the text cannot be read any further. The text must outlive the tree.
+/// Throws TooLarge if the tree has more than `most` nodes.
+SyntaxTree syntax_tree(std::string_view text, Syntax syntax,
+                       std::size_t most = std::numeric_limits<std::size_t>::max());
 
 }  // namespace ssbroute::formats::tsql

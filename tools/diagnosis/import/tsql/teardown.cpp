@@ -2,24 +2,22 @@
 
 #include <algorithm>
 
-#include "diagnosis/import/tsql/broker_text.hpp"
 #include "diagnosis/import/tsql/classifier.hpp"
+#include "diagnosis/lookup.hpp"
 #include "model/ascii.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
+// A condition on a DROP that only reads the catalog usually tests whether the object exists.
 bool is_optional(Statement const& statement) {
     auto const* choice = std::get_if<If>(&statement.what);
-    return choice != nullptr && !std::all_of(choice->branches.begin(), choice->branches.end(), reads_catalog);
+    return choice != nullptr && diagnosis::any_of(choice->branches, [](If::Branch const& one) {
+               return !one.reads.catalog || one.reads.table;
+           });
 }
 
 }  // namespace
-
-bool reads_catalog(If::Branch const& branch) {
-    return has_any_phrase(branch.condition.text,
-                          {"sys", "sysobjects", "sysdatabases", "information_schema", "object_id", "db_id"});
-}
 
 Teardown::Object Teardown::object_of(std::string const& server, Change const& change) {
     // A server has one endpoint, and the status of a queue belongs to the queue.
@@ -30,11 +28,32 @@ Teardown::Object Teardown::object_of(std::string const& server, Change const& ch
 }
 
 void Teardown::plan(std::string const& server, Statement const& statement) {
+    any_statement(statement, [&](Statement const& one) {
+        if (auto const* created = std::get_if<CreateDatabase>(&one.what))
+            created_databases_.emplace(server, ascii::lower(created->database.text));
+        return false;
+    });
     auto const purpose = purpose_of(statement);
     if (purpose == Purpose::setup)
         cleanup_.clear();
     else if (purpose == Purpose::cleanup || !cleanup_.empty())
         cleanup_.emplace_back(server, &statement);
+}
+
+void Teardown::create_database(Server& server, std::string const& database, Place const& place,
+                               bool is_certain) {
+    created_databases_.emplace(server.name(), ascii::lower(database));
+    if (!is_certain || (!server.has_database(database) && !server.is_dropped(database))) return;
+    auto const is_in_database = [&](SkippedChange const& one) {
+        return ascii::equal_without_case(one.change.database, database);
+    };
+    for (auto const& one : server.skipped_changes())
+        if (one.change.aspect == Aspect::database && is_in_database(one))
+            server.drop_database(database, one.place);
+    if (!server.is_dropped(database)) return;
+    for (auto const& one : server.skipped_changes())
+        if (is_in_database(one)) servers_.recreated_after(one.script).emplace(ascii::lower(database), place);
+    std::erase_if(server.skipped_changes(), is_in_database);
 }
 
 void Teardown::add(Server const& server, Change const& change) {
@@ -97,49 +116,19 @@ bool Teardown::begin(std::string database, std::vector<ScriptMessage> const& mes
             ends_dialog = true;
         }
     }
-    has_begun_ = ends_dialog;
-    return has_begun_;
+    if (!ends_dialog) return false;
+    for (auto const& sender : own_senders_) sender->is_torn_down = true;
+    for (auto const& [server, name] : std::exchange(created_databases_, {}))
+        if (servers_.has(server)) created_databases_.emplace(servers_.named(server).name(), name);
+    has_begun_ = true;
+    return true;
 }
 
 bool Teardown::is_own(Server const& server, Change const& change) const {
-    return added_.contains(object_of(server.name(), change)) ||
+    return created_databases_.contains({server.name(), ascii::lower(change.database)}) ||
+           added_.contains(object_of(server.name(), change)) ||
            (drops(server.name(), change.database) &&
             added_.contains(object_of(server.name(), {Aspect::database, Action::adds, change.database})));
-}
-
-void doubt_skipped_changes(Server& server, Message const& message, std::optional<ServiceName> const& from,
-                           SendingStatement const& sender) {
-    auto const& target = message.to_service_name;
-    std::erase_if(server.skipped_changes(), [&](SkippedChange const& one) {
-        auto const& change = one.change;
-        // An earlier script has finished its own dialogs, but its procedures remain.
-        bool const runs_later =
-            sender.script > one.script || (sender.script < one.script && sender.definition);
-        if (!runs_later || change.aspect == Aspect::queue) return false;
-        bool const is_needed =
-            change.aspect == Aspect::service
-                ? change.object == target.text() || from == ServiceName(change.object)
-                : change.aspect >= Aspect::endpoint || is_system_database(change.database) ||
-                      ascii::equal_without_case(change.database, *message.origin_database) ||
-                      server.has_service(change.database, target.text());
-        if (is_needed) server.doubt(change, {one.place, "", DoubtReason::skipped_teardown});
-        return is_needed;
-    });
-}
-
-void record_skipped_changes(Server& server) {
-    for (auto const& [change, place, script] : server.skipped_changes()) {
-        if (script == 0 || change.aspect == Aspect::queue) continue;
-        for (auto const& effect : server.effects(change)) {
-            // A message that needs the endpoint, or its acknowledgement, uses the routes of msdb.
-            auto& facts = server.facts(effect.aspect >= Aspect::endpoint ? "msdb" : effect.database);
-            bool const is_service = effect.aspect == Aspect::service;
-            std::string name(effect.services.empty() ? catch_all : effect.services.back());
-            if (is_service) name = effect.object;
-            facts.doubts.add(is_service ? Object::service : Object::routing, name,
-                             {place, name, DoubtReason::teardown_before_question});
-        }
-    }
 }
 
 }  // namespace ssbroute::formats

@@ -14,9 +14,6 @@
 
 namespace ssbroute::formats {
 
-/// Such a condition on a DROP usually only tests whether the object exists.
-bool reads_catalog(If::Branch const& branch);
-
 class Teardown {
 public:
     explicit Teardown(Servers& servers) : servers_(servers) {}
@@ -28,9 +25,12 @@ public:
         return cleanup_.empty() ? nullptr : cleanup_.front().second;
     }
 
+    /// Call this before CREATE DATABASE runs. If it certainly runs, and finds the database dropped, it starts
+    /// afresh: earlier teardowns of that database no longer matter.
+    void create_database(Server& server, std::string const& database, Place const& place, bool is_certain);
     /// Records what the script adds, or first mentions.
     void add(Server const& server, Change const& change);
-    void add(std::shared_ptr<Sender const> sender) { own_senders_.insert(std::move(sender)); }
+    void add(std::shared_ptr<Sender> sender) { own_senders_.insert(std::move(sender)); }
 
     /// Call this at `start`, with the current database. The cleanup is a teardown if it ends one of the
     /// script's dialogs, and none of them could begin after it.
@@ -39,7 +39,7 @@ public:
 
     /// Whether a change of the teardown only undoes the script's own setup.
     [[nodiscard]] bool is_own(Server const& server, Change const& change) const;
-    [[nodiscard]] bool is_own(std::shared_ptr<Sender const> const& sender) const {
+    [[nodiscard]] bool is_own(std::shared_ptr<Sender> const& sender) const {
         return own_senders_.contains(sender);
     }
 
@@ -54,20 +54,13 @@ private:
     [[nodiscard]] bool drops_all_services() const;
 
     Servers& servers_;
-    std::vector<std::pair<std::string, Statement const*>> cleanup_;  // with their servers
+    std::vector<std::pair<std::string, Statement const*>> cleanup_;    // with their servers
+    std::set<std::pair<std::string, std::string>> created_databases_;  // with their servers, in lowercase
     std::set<Object> added_;
     std::set<Object> dropped_;
-    std::set<std::shared_ptr<Sender const>> own_senders_;
+    std::set<std::shared_ptr<Sender>> own_senders_;
     std::set<std::shared_ptr<Sender const>> dropped_senders_;
     bool has_begun_ = false;
 };
-
-/// Other scripts meet the configuration after a teardown. Puts the skipped changes in doubt that the message
-/// of such a script may depend on.
-void doubt_skipped_changes(Server& server, Message const& message, std::optional<ServiceName> const& from,
-                           SendingStatement const& sender);
-
-/// Adds the other skipped changes to the facts, for the caller's questions and for saved imports.
-void record_skipped_changes(Server& server);
 
 }  // namespace ssbroute::formats

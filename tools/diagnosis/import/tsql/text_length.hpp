@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <limits>
-#include <optional>
 #include <string_view>
 
 namespace ssbroute::formats::tsql {
@@ -17,11 +16,6 @@ struct TextType {
     /// `char` and `nchar` pad their text with spaces.
     bool is_padded = false;
 };
-
-/// The `char`, `varchar`, `nchar`, `nvarchar` or `sysname` that the text begins with. Empty for other types.
-std::optional<TextType> type_in_declaration(std::string_view type);
-/// The same for CAST and CONVERT, which have another default length.
-std::optional<TextType> type_in_conversion(std::string_view type);
 
 /// The part of the text that fits, without splitting a character.
 std::string_view truncated(std::string_view text, std::size_t length);

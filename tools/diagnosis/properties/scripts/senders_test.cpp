@@ -112,5 +112,32 @@ TEST(EventNotification, MayRemainIfItIsCreatedAgainWithoutADrop) {
     EXPECT_EQ(added(first + "DROP QUEUE Spare CREATE QUEUE Spare " + second), "+");
 }
 
+TEST(EventNotification, HasNoDefiniteFaultIfItMayNotExist) {
+    auto const wrong = wake("DATABASE", "watch");
+    EXPECT_EQ(added(watch + "BEGIN TRAN " + wrong + "ROLLBACK"), "?");
+    EXPECT_EQ(added(watch + wake("DATABASE", "Watch") + wrong), "+?");
+}
+
+TEST(EventNotification, KeepsItsFaultIfItExistsEitherWay) {
+    auto const wrong = wake("DATABASE", "watch");
+    EXPECT_EQ(added(watch + "BEGIN TRAN " + wrong + "SAVE TRAN s ROLLBACK TRAN s COMMIT"), "-");
+    EXPECT_EQ(added(watch + "BEGIN TRAN " + wrong + "ROLLBACK " + wrong), "-");
+    EXPECT_EQ(verdicts_of({{"1.sql", working_setup + watch + wrong},
+                           {"2.sql", ":connect store\nUSE Store " + wrong}}),
+              "+++-");
+}
+
+TEST(EventNotification, IsDroppedByATestOfItsOwnScope) {
+    auto const drop_if_in = [](std::string const& rows) {
+        return added(watch + wake("QUEUE TillQueue", "watch") + "IF EXISTS (SELECT * FROM " + rows +
+                     ") DROP EVENT NOTIFICATION Wake ON QUEUE TillQueue");
+    };
+    EXPECT_EQ(
+        drop_if_in("sys.event_notifications WHERE name = 'Wake' AND parent_id = OBJECT_ID('dbo.TillQueue')"),
+        "");
+    EXPECT_EQ(drop_if_in("sys.event_notifications WHERE name = 'Wake' AND parent_class = 0"), "?");
+    EXPECT_EQ(drop_if_in("sys.server_event_notifications WHERE name = 'Wake'"), "?");
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::senders

@@ -88,6 +88,47 @@ TEST(Teardown, PutsInDoubtWhatALaterFileNeeds) {
         "++");
 }
 
+TEST(Teardown, OwnsEveryChangeToADatabaseThatItsScriptCreates) {
+    auto const cleanup = dialog + drop_services + " ALTER DATABASE Shop SET DISABLE_BROKER";
+    EXPECT_EQ(demo(cleanup), "+");
+    EXPECT_EQ(verdicts_of({{"demo.sql", setup.substr(setup.find("USE")) + cleanup}}), "?");
+}
+
+TEST(Teardown, EndsWhereAQueueIsActivated) {
+    auto const cleanup = procedure("A") + "DROP PROCEDURE A ALTER QUEUE Q WITH ACTIVATION ";
+    EXPECT_EQ(demo(cleanup + "(STATUS = OFF)"), "+");
+    EXPECT_EQ(demo(cleanup + "(PROCEDURE_NAME = Reader, STATUS = ON)"), "");
+}
+
+TEST(Teardown, SparesAnEarlierSenderThatIsTornDownItself) {
+    auto const followed_by_demo = [](std::string const& cleanup) {
+        return verdicts_of({{"1.sql", setup + procedure("A") + cleanup},
+                            {"2.sql", "USE Shop CREATE ROUTE R WITH ADDRESS = 'LOCAL'\nGO\n" +
+                                          procedure("B") + "DROP PROCEDURE B DROP ROUTE R"}});
+    };
+    EXPECT_EQ(followed_by_demo("DROP PROCEDURE A"), "+");
+    EXPECT_EQ(followed_by_demo(""), "?");
+}
+
+TEST(Teardown, DoesNotOutlastItsDatabase) {
+    auto const twice = [](std::string const& cleanup, std::string const& start) {
+        return verdicts_of({{"1.sql", setup + dialog + cleanup}, {"2.sql", start + dialog}});
+    };
+    EXPECT_EQ(twice(drop_services, "DROP DATABASE Shop " + setup), "+");
+    EXPECT_EQ(twice("USE master DROP DATABASE Shop", setup), "+");
+    EXPECT_NE(twice("USE master DROP DATABASE Shop",
+                    "CREATE DATABASE Shop USE Shop CREATE QUEUE Q CREATE SERVICE Till ON QUEUE Q ")
+                  .back(),
+              '+');
+}
+
+TEST(Teardown, LeavesNoDefiniteFaultInADatabaseThatIsRecreatedWithOtherServices) {
+    EXPECT_EQ(verdicts_of(
+                  {{"1.sql", setup + dialog + "USE master DROP DATABASE Shop"},
+                   {"2.sql", "CREATE DATABASE Shop USE Shop CREATE QUEUE Q CREATE SERVICE Ping ON QUEUE Q"}}),
+              "?");
+}
+
 TEST(Teardown, IsKeptInASavedImport) {
     Source const saved{"1.json",
                        formats::write_import(import_of({{"1.sql", setup + dialog + drop_services}})).dump()};
