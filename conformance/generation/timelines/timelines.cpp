@@ -110,7 +110,7 @@ Expected<Timeline> with_quiet_period(TimelineParts parts, Seconds length) {
 }
 
 std::optional<PacedRow> draw_paced_row(Dice& dice, rows::Size size) {
-    if (!dice.percent(50)) return std::nullopt;
+    if (!dice.percent(size == rows::Size::small ? 25 : 50)) return std::nullopt;
     PacedRow drawn{rows::draw_row(dice, size)};
     draw_timers(drawn.pace.parameters, dice);
     // The pauses shift the faults against the retries.

@@ -18,7 +18,8 @@ struct PacedRow {
     rows::Pace pace = {};
 };
 
-/// Half of the time, a random row with random timers and pauses.
+/// A random row with random timers and pauses, half of the time. Small rows are for quick tests, and half as
+/// frequent.
 std::optional<PacedRow> draw_paced_row(Dice& dice, rows::Size size);
 
 /// Extends a network from `draw_network` with retries, replies and lifetimes. Most timelines end every outage
