@@ -26,6 +26,8 @@ struct Source {
     /// Set by decoding: the former size of `text`, and the first line that had invalid bytes, or 0.
     std::optional<std::size_t> encoded_bytes = std::nullopt;
     std::size_t first_invalid_line = 0;
+    /// It is UTF-16 with an odd number of bytes.
+    bool has_half_code_unit = false;
 
     [[nodiscard]] std::uintmax_t file_size() const {
         return encoded_bytes.value_or(text.size()) + unread_bytes;

@@ -15,8 +15,17 @@ namespace {
 
 enum class ByteOrder : std::uint8_t { little_endian, big_endian };
 
+// ODBC sqlcmd writes no byte order mark with -u.
+bool is_sqlcmd_unicode(std::string_view bytes) {
+    auto const is_ascii = [&](std::size_t at) {
+        auto const code = static_cast<std::uint8_t>(bytes[at]);
+        return code > 0 && code < 0x80U && bytes[at + 1] == '\0';
+    };
+    return bytes.size() >= 4 && is_ascii(0) && is_ascii(2);
+}
+
 std::optional<ByteOrder> utf_16_order(std::string_view bytes) {
-    if (bytes.starts_with("\xFF\xFE")) return ByteOrder::little_endian;
+    if (bytes.starts_with("\xFF\xFE") || is_sqlcmd_unicode(bytes)) return ByteOrder::little_endian;
     if (bytes.starts_with("\xFE\xFF")) return ByteOrder::big_endian;
     return std::nullopt;
 }
@@ -93,7 +102,10 @@ std::size_t line_at_end_of(std::string_view text) {
 Source decoded(Source source) {
     auto& text = source.text;
     source.encoded_bytes = text.size();
-    if (auto const order = utf_16_order(text)) text = from_utf_16(text, *order);
+    if (auto const order = utf_16_order(text)) {
+        source.has_half_code_unit = text.size() % 2 != 0;
+        text = from_utf_16(text, *order);
+    }
     if (text.starts_with(byte_order_mark)) text.erase(0, byte_order_mark.size());
     auto const invalid = utf8::find_invalid(text.begin(), text.end());
     if (invalid == text.end()) return source;
@@ -126,12 +138,23 @@ std::optional<Error> invalid_bytes_error(Source const& source) {
     return Error{"", fmt::format("line {}: {}", source.first_invalid_line, not_utf_8)};
 }
 
+std::string_view lost_character_message(Source const& source) {
+    if (source.first_invalid_line != 0) return not_utf_8;
+    return "found the replacement character U+FFFD, left by an earlier conversion; restore the original "
+           "character";
+}
+
+std::optional<Error> not_text_error(Source const& source) {
+    if (!source.has_half_code_unit) return zero_byte_error(source.text);
+    return Error{"", "the file is damaged: UTF-16 cannot have an odd number of bytes; restore the original"};
+}
+
 std::optional<Error> zero_byte_error(std::string_view text) {
     auto const zero = text.find('\0');
     if (zero == std::string_view::npos) return std::nullopt;
     return Error{"",
                  fmt::format("line {}: found a zero byte, so the file is binary, UTF-32, or UTF-16 that does "
-                             "not begin with a byte order mark; save the file as UTF-8",
+                             "not begin with a byte order mark or is damaged; save the file as UTF-8",
                              line_at_end_of(text.substr(0, zero)))};
 }
 

@@ -45,6 +45,22 @@ TEST(Decoding, ReadsUtf16InEitherOrder) {
         }
 }
 
+TEST(Decoding, ReadsTheOutputOfSqlcmdWithoutAMark) {
+    EXPECT_EQ(decoded_file(utf_16_bytes(u"{\"\u5009\":1}\r\n", 0).substr(2)).text, "{\"\u5009\":1}\r\n");
+    EXPECT_EQ(decoded_file(utf_16_bytes(u"\r\nMsg", 0).substr(2)).text, "\r\nMsg");
+}
+
+TEST(Decoding, RejectsUtf16WithAnOddLength) {
+    EXPECT_THAT(not_text_error(decoded_file("\xFF\xFE-\0-\0\n"s)).value().message, HasSubstr("odd number"));
+    EXPECT_FALSE(not_text_error(decoded_file("odd")));
+}
+
+TEST(Decoding, AdvisesUtf8OnlyForInvalidBytes) {
+    EXPECT_THAT(std::string(lost_character_message(decoded_file("\xE9"))), HasSubstr("as UTF-8"));
+    EXPECT_THAT(std::string(lost_character_message(decoded_file("\uFFFD"))),
+                testing::Not(HasSubstr("UTF-8")));
+}
+
 TEST(Decoding, DoesNotReadAStreamPastTheLine) {
     auto bytes = std::make_unique<std::istringstream>(utf_16_bytes(u"a\nb\n", 0));
     auto& original = *bytes;
@@ -76,7 +92,7 @@ TEST(Decoding, TreatsDamagedUtf16AsInvalidBytes) {
 }
 
 TEST(Decoding, NamesTheCausesOfAZeroByte) {
-    for (auto const& bytes : {"U\0S\0"s, "\0U\0S"s, "\xFF\xFE\0\0U\0\0\0"s})
+    for (auto const& bytes : {"\xC4\0S\0"s, "U\0\0\0S\0\0\0"s, "\0U\0S"s, "\xFF\xFE\0\0U\0\0\0"s})
         EXPECT_THAT(zero_byte_error(decoded_file(bytes).text).value().message,
                     testing::AllOf(HasSubstr("UTF-16"), HasSubstr("UTF-32")));
     EXPECT_THAT(zero_byte_error("a\nb\n\0"s).value().message, HasSubstr("line 3: "));

@@ -45,51 +45,19 @@ Doubt server_not_given(TripHop const& at) {
                         is_its_port ? fmt::format("{}:{}", host, *port) : host, at.lookup.route->name});
 }
 
-// Whether one script creates both services over one connection, which shows that they share a server.
-bool are_created_together(TripHop const& at, std::string const& origin) {
-    auto const file_of = [&](std::string const& database, ServiceName const& service) {
-        auto const& services = at.server().facts(database).services;
-        auto const found = services.find(service.text());
-        return found == services.end() ? std::string() : found->second.place.file;
-    };
-    auto const& facts = at.server().background.facts;
-    auto const file = file_of(at.hop.database, at.service());
-    auto const replies_to_same_file = [&](Walk const& walk) {
-        return walk.is_return() && file_of(origin, walk.message.to_service_name) == file;
-    };
-    return any_of(at.trip.walks, replies_to_same_file) && is_one_of(file, facts.unnamed_scripts) &&
-           !is_one_of(file, facts.reconnecting_scripts);
-}
-
-// The file that creates or exports the database. If an export lists the server's databases without this one,
-// it is the script that uses it.
-std::string describing_file(TripHop const& at, std::string const& database, std::string const& peer) {
-    auto const& facts = at.server().facts(database);
-    auto const& unnamed = at.server().background.facts.unnamed_scripts;
-    auto const is_exported = [&](std::string_view name) {
-        auto const& file = at.server().facts(name).place.file;
-        return !file.empty() && !is_one_of(file, unnamed);
-    };
-    if (!facts.place.file.empty() || is_system_database(database) ||
-        (!is_exported(peer) && !is_exported("msdb")))
-        return facts.place.file;
-    return facts.services.empty() ? at.conversation.place.file : facts.services.begin()->second.place.file;
-}
-
 // Files that name no server are read into one, which makes every service look local, and that server's
 // address look like the sender's own. The first message settles that for the replies and later messages.
 std::optional<Doubt> merged_files(TripHop const& at) {
     if (at.hop.ending != Ending::delivered || at.hop.server != at.conversation.server ||
         !at.walk.message.origin_database || at.walk.intended)
         return std::nullopt;
-    auto const& origin = *at.walk.message.origin_database;
-    auto const& unnamed = at.server().background.facts.unnamed_scripts;
-    auto const from = describing_file(at, origin, at.hop.database);
-    auto const to = describing_file(at, at.hop.database, origin);
-    if (from == to || from.empty() || to.empty() || (!is_one_of(from, unnamed) && !is_one_of(to, unnamed)))
+    auto const& files = at.server().background.facts.describing_files;
+    auto const& from = values_of(files, *at.walk.message.origin_database);
+    auto const& to = values_of(files, at.hop.database);
+    if (from.empty() || to.empty() ||
+        any_of(from, [&](std::string const& one) { return is_one_of(one, to); }))
         return std::nullopt;
-    if (are_created_together(at, origin)) return std::nullopt;
-    return doubt_about(DoubtReason::files_may_be_for_two_servers, {from, to});
+    return doubt_about(DoubtReason::files_may_be_for_two_servers, {from.front(), to.front()});
 }
 
 // These doubts change no ending, so a walk does not need them.

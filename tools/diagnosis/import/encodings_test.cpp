@@ -67,6 +67,44 @@ TEST(OtherCodePage, IsRefusedInOurJsonWhichMayHaveARealReplacementCharacter) {
     EXPECT_THAT(routed_in_yard("a.json", instance("\uFFFD")), ElementsAre("\uFFFD"));
 }
 
+TEST(ReplacementCharacter, InValidUtf8GetsNoAdviceToSaveAsUtf8) {
+    auto const is_explained =
+        ElementsAre(testing::AllOf(HasSubstr("U+FFFD"), testing::Not(HasSubstr("UTF-8"))));
+    EXPECT_THAT(routed_after(":connect \uFFFD"), is_explained);
+    EXPECT_THAT(routed_in_yard("a.csv", "db,name,service_id\nYard,Kr\uFFFDne,1\n"), is_explained);
+    EXPECT_THAT(routed_in_yard("a.csv", "db,name\uFFFD,service_id\nYard,Crane,1\n"), is_explained);
+    EXPECT_THAT(routed_in_yard("a.sqlproj",
+                               "<Project><ItemGroup><Build Include='\uFFFD.sql'/></ItemGroup></Project>"),
+                is_explained);
+}
+
+TEST(TrailingSpace, StaysInAServiceNameUnlessTheClientPadsValues) {
+    auto const routed = [](std::string const& database_header, std::string const& row) {
+        return routed_in_yard(
+            "a.csv",
+            database_header + ",name,broker_instance,address,remote_service_name\r\n" + row + "\r\n");
+    };
+    EXPECT_THAT(routed("db", "Yard,R,,LOCAL,Crane  "), ElementsAre("Crane  "));
+    EXPECT_THAT(routed("db", "Yard,R,,LOCAL,Crane"), ElementsAre("Crane"));
+    EXPECT_THAT(routed("db ", "Yard,R,,LOCAL,Crane "), ElementsAre("Crane"));
+    EXPECT_THAT(routed("db", "Yard, R,,LOCAL,Crane "), ElementsAre("Crane"));
+    EXPECT_THAT(routed("db", "Yard ,R,,LOCAL,Crane"), ElementsAre("Crane"));
+    EXPECT_THAT(routed("db", "Yard,R,,LOCAL,NULL "), ElementsAre());
+}
+
+TEST(TrailingSpace, StaysInTheNameOfAServiceButNotOfARoute) {
+    auto const result =
+        import({{"",
+                 {{"a.tsv",
+                   "db\tname\tservice_id\nYard\tCrane \t1\n\n"
+                   "db\tname\tremote_service_name\tbroker_instance\taddress\nYard\tR \t\t\tLOCAL\n"}}}},
+               test::import_options())
+            .value();
+    auto const& yard = *result.instances.front().instance.database("Yard");
+    EXPECT_THAT(yard.services, testing::Contains(ServiceName("Crane ")));
+    EXPECT_EQ(yard.routes.as_given().front()->name, "R");
+}
+
 TEST(ByteOrderMark, IsACharacterInAStringAndWhiteSpaceBetweenTokens) {
     auto const both = ElementsAre("\uFEFFA", "B");
     EXPECT_THAT(

@@ -102,6 +102,7 @@ auto json_members(ServerFacts const&) {
         json_member("login_sees_everything", &ServerFacts::login_sees_everything),
         json_member("unnamed_scripts", &ServerFacts::unnamed_scripts),
         json_member("reconnecting_scripts", &ServerFacts::reconnecting_scripts),
+        json_member("describing_files", &ServerFacts::describing_files),
         json_member("merged_names", &ServerFacts::merged_names),
         json_member("namesakes", &ServerFacts::namesakes),
         json_member("is_provisional", &ServerFacts::is_provisional),

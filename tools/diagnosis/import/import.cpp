@@ -18,6 +18,7 @@
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/sets/assignment.hpp"
 #include "diagnosis/import/sets/assumed_names.hpp"
+#include "diagnosis/import/sets/assumed_servers.hpp"
 #include "diagnosis/import/sets/baselines.hpp"
 #include "diagnosis/import/sets/default_database.hpp"
 #include "diagnosis/import/sets/export_sequence.hpp"
@@ -26,8 +27,10 @@
 #include "diagnosis/import/sets/moved_scripts.hpp"
 #include "diagnosis/import/sets/one_server.hpp"
 #include "diagnosis/import/sets/placeholders.hpp"
+#include "diagnosis/import/sets/repeated_messages.hpp"
 #include "diagnosis/import/sets/teardowns.hpp"
 #include "diagnosis/import/sets/undone_scripts.hpp"
+#include "diagnosis/import/sets/unreadable_files.hpp"
 #include "diagnosis/import/tsql/dialogs.hpp"
 #include "diagnosis/import/tsql/interpreter.hpp"
 #include "diagnosis/import/tsql/outline.hpp"
@@ -49,7 +52,8 @@ struct UnrelatedFile {
 
 struct Renewal {
     std::size_t earlier_messages = 0;
-    DiscardedMessages discarded = {};
+    std::string script = {};
+    std::vector<ImportedMessage> discarded = {};
 };
 
 // Applies the selected inputs to their servers, in order.
@@ -63,11 +67,14 @@ public:
           servers_(options.strictness, ServerBinding(std::move(census), options.aliases)) {}
 
     // Files without Service Broker statements are skipped, unless they are in `related`.
-    std::optional<Error> read(std::set<Source const*> const& related);
+    std::optional<ImportError> read(std::set<Source const*> const& related);
+    [[nodiscard]] std::optional<ImportError> unreadable_files() const {
+        return unreadable_.refusal(options_.option_names);
+    }
     // The skipped files that affect the others, or are all that their server has.
     [[nodiscard]] std::set<Source const*> related_files() const;
     ServerBinding const& binding() { return servers_.binding(); }
-    Expected<Import> take();
+    tl::expected<Import, ImportError> take();
 
 private:
     void declare_servers(std::vector<InputGroup> const& groups);
@@ -79,12 +86,11 @@ private:
     void confirm_dropped_default_routes(ServerRows const& rows, Server& server);
     ScriptResult read_script_file(InputFile& input, ScriptVariables& variables);
     ScriptResult read_project(Project const& project, InputFile const& input);
-    void add_script(ScriptResult script, std::string const& server);
+    void add_script(ScriptResult script, std::string const& server, std::string const& instance);
     void add_waiting_messages(std::string const& folder);
     // Whether the current script follows waiting messages only because of the names in their folder.
     bool is_beside_queue();
     void resolve_final_identifiers();
-    void find_exports_of_connected_servers();
     bool is_created_later(std::string const& name);
     void report(std::vector<Reported> reported);
 
@@ -125,7 +131,11 @@ private:
     Baselines baselines_;
     std::set<std::string> queue_folders_;  // the folder arguments that had waiting messages so far
     std::set<std::string> named_files_;
-    std::vector<std::string> unnamed_exports_;
+    AssumedServers assumed_;
+    ServerQuestion question_;  // about the file that stopped the import
+    UnreadableFiles unreadable_;
+    // Whether one of several files names no server, so that it matters which databases each script changes.
+    bool may_assume_server_ = false;
     UndoneScripts undone_;
     std::span<InputFile const> unread_;  // the rest of the current group
     // For each queue and contract of the group, the last file that creates it. Built when it is first needed.
@@ -198,9 +208,10 @@ std::vector<InputGroup> interleave(std::vector<InputGroup> groups,
     return runs;
 }
 
-std::optional<Error> Importer::read(std::set<Source const*> const& related) {
+std::optional<ImportError> Importer::read(std::set<Source const*> const& related) {
     auto groups = select_inputs(sources_, files_, options_, related, result_.reported);
-    if (!groups) return std::move(groups.error());
+    if (!groups) return ImportError{std::move(groups.error())};
+    unreadable_.add(*groups);
     for (auto const& group : *groups)
         if (auto fault = check_one_server(group, files_, options_, result_.reported)) return fault;
     if (!sources_.empty() && !sources_.front().positions.empty())
@@ -215,6 +226,7 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     reserve_placeholders(*groups, servers_);
     for (auto const& group : *groups)
         for (auto const& input : group.inputs) {
+            may_assume_server_ |= group.server.empty() && (groups->size() > 1 || group.inputs.size() > 1);
             if (std::holds_alternative<Project>(input.content)) ++projects_;
             if (std::holds_alternative<Export>(input.content)) ++unread_exports_;
             if (input.is_fix && std::holds_alternative<ScriptText>(input.content))
@@ -225,11 +237,13 @@ std::optional<Error> Importer::read(std::set<Source const*> const& related) {
     std::map<std::string, ScriptVariables> variables;
     for (auto& group : *groups) {
         auto& shared = variables.try_emplace(group.server, initial_variables(options_)).first->second;
-        if (auto fault = read(group, shared)) return fault;
+        if (auto fault = read(group, shared)) return ImportError{std::move(*fault), std::move(question_)};
     }
-    if (auto fault = check_moved_scripts(*groups, result_.sources)) return fault;
+    if (auto fault = check_moved_scripts(*groups, result_.sources)) return ImportError{std::move(*fault)};
     for (auto const& server : servers_.all()) servers_.binding().count(server.route_domains());
-    return unused_database_scope(options_, sources_, connected_);
+    if (auto fault = unused_database_scope(options_, sources_, connected_))
+        return ImportError{std::move(*fault)};
+    return std::nullopt;
 }
 
 // Exports and saved imports name their servers first, and the names of scripts are bound to those.
@@ -294,7 +308,7 @@ std::optional<Error> Importer::read(InputFile& input, InputGroup const& group, S
     if (input.is_fix) baselines_.save_before_fix(servers_, is_beside_queue());
     auto const* project = std::get_if<Project>(&input.content);
     auto script = project != nullptr ? read_project(*project, input) : read_script_file(input, variables);
-    if (script.refusal) return script.refusal;
+    if (unreadable_.add(*input.source, script, files_)) return std::nullopt;
     // Independent scripts often begin by creating the same database. The statements after it still run.
     for (auto& one : script.reported)
         if ((project != nullptr || !current().folder.empty()) && one.message.starts_with("message 1801:"))
@@ -310,11 +324,7 @@ std::optional<Error> Importer::read(InputFile& input, InputGroup const& group, S
         return std::nullopt;
     }
     if (!script.definitions.empty()) folder_scripts_.push_back({file, std::move(script.definitions)});
-    add_script(std::move(script), input.servers.front());
-    for (auto const& server : current().servers) {
-        undone_.add_script({file, current().folder, instance}, servers_.named(server));
-        baselines_.add_script(servers_.named(server), known_as(file), is_beside_queue());
-    }
+    add_script(std::move(script), input.servers.front(), instance);
     return std::nullopt;
 }
 
@@ -355,7 +365,7 @@ ScriptResult Importer::read_script_file(InputFile& input, ScriptVariables& varia
     start.lists_definitions = current().is_by_default && !current().folder.empty();
     start.is_created_later = [this](std::string const& name) { return is_created_later(name); };
     start.is_dry_run = input.is_unrelated;
-    start.precedes_export = unread_exports_ > 0;
+    start.precedes_export = unread_exports_ > 0 || may_assume_server_;
     if (!current().folder.empty()) start.unrelated_severity = Severity::warning;
     if (!scoped) return run_script(script, start, servers_, variables);
     // $(DatabaseName) follows the script's database, and later scripts get the earlier value back.
@@ -376,6 +386,9 @@ std::optional<Error> Importer::read_json(std::string const& file, Json const& js
         current().is_by_default = false;
         auto clocks = clocks_of(*import);
         bool const is_renamed = import->instances.size() == 1 && !instance.empty();
+        for (auto const& one : import->instances)
+            if (auto const& reported = one.background.facts.server_name; reported || one.name != local_server)
+                current().own_servers.push_back(reported ? reported->value : one.name);
         if (is_renamed) import->instances.front().name = instance;
         for (auto& one : import->instances)
             if (auto fault = add(std::move(one))) return fault;
@@ -412,10 +425,14 @@ std::optional<Error> Importer::add(ImportedInstance instance) {
     for (auto const& name : other_names(instance)) binding.add_saved(name);
     for (auto const& database : instance.instance.databases())
         for (auto const* route : database.routes.as_given()) binding.count(*route);
-    if (servers_.has(instance.name) || !given_names_.insert(ascii::lower(instance.name)).second)
-        return Error{"", fmt::format("an earlier file already describes the server '{}'; list this file "
-                                     "first, or rename its server with {}",
-                                     instance.name, options_.option_names.instance)};
+    if (servers_.has(instance.name) || !given_names_.insert(ascii::lower(instance.name)).second) {
+        question_ = {{current().file},
+                     {},
+                     fmt::format("an earlier file already describes the server '{}'", instance.name)};
+        return Error{"", fmt::format("{}; list this file first, or rename its server with {}",
+                                     question_.reason, options_.option_names.instance)};
+    }
+    assumed_.add_saved(current().file, instance);
     current().servers.push_back(instance.name);
     given_.push_back(std::move(instance));
     return std::nullopt;
@@ -462,7 +479,8 @@ std::optional<Error> Importer::read_export(InputFile& input, InputGroup const& g
     current().read_as = rows.servers.front().is_whole ? "a result of the collection query"
                                                       : fmt::format("rows of {}", fmt::join(views, ", "));
     if (!rows.servers.front().name().empty()) current().is_by_default = false;
-    if (current().is_by_default) unnamed_exports_.push_back(input.source->name);
+    for (auto const& one : rows.servers)
+        if (!one.name().empty()) current().own_servers.push_back(one.name());
     for (std::size_t i = 0; i < input.servers.size(); ++i) {
         if (input.servers[i].empty()) continue;
         auto& server = servers_.named(input.servers[i]);
@@ -525,6 +543,7 @@ std::optional<Error> Importer::apply_export(ServerExport const& exported, Server
     auto const known = time ? server.databases().size() : 0;
     remark(undone_.apply_export({file.name, file.folder, exported.group.server}, rows, server));
     if (time) sequence_.add_databases(server, known);
+    assumed_.add_export(file.name, exported.group.server.empty() && rows.name().empty(), rows, server);
     confirm_dropped_default_routes(rows, server);
     baselines_.add_export(server, has_configuration);
     if (!rows.messages.empty()) add_waiting_messages(file.folder);
@@ -554,7 +573,7 @@ ScriptResult Importer::read_project(Project const& project, InputFile const& inp
                                     counted(project.members.size(), "file"));
     ScriptStart start{server, database, options_.now, files_.as_project()};
     start.unrelated_severity = Severity::note;
-    start.precedes_export = unread_exports_ > 0;
+    start.precedes_export = unread_exports_ > 0 || may_assume_server_;
     if (!input.is_unrelated) return publish(project, start, servers_);
     Servers scratch;
     auto result = publish(project, start, scratch);
@@ -562,26 +581,27 @@ ScriptResult Importer::read_project(Project const& project, InputFile const& inp
     return result;
 }
 
-void Importer::add_script(ScriptResult script, std::string const& server) {
+void Importer::add_script(ScriptResult script, std::string const& server, std::string const& instance) {
     auto& source = current();
     source.is_script = true;
     source.is_dispensable = !script.is_setup;
     source.servers = servers_.take_used();
-    for (auto const& used : source.servers)
-        for (auto const& database : servers_.named(used).take_renewed())
+    bool const has_no_name = std::exchange(source.is_by_default, false);
+    for (auto const& name : source.servers) {
+        auto& used = servers_.named(name);
+        for (auto const& database : used.take_renewed())
             if (!is_beside_queue())
-                renewals_[ascii::lower(used)][database] = {result_.messages.size(), {known_as(source.file)}};
-    source.is_by_default =
-        source.is_by_default &&
-        std::any_of(source.servers.begin(), source.servers.end(),
-                    [&](std::string const& used) { return ascii::equal_without_case(used, server); });
+                renewals_[ascii::lower(name)][database] = {result_.messages.size(), known_as(source.file)};
+        bool const is_assumed = has_no_name && ascii::equal_without_case(name, server);
+        source.is_by_default = source.is_by_default || is_assumed;
+        auto attempts = used.take_attempts();
+        assumed_.add_script(source, is_assumed, script, attempts, used);
+        if (unread_exports_ > 0)
+            undone_.add_script({source.file, source.folder, instance}, std::move(attempts), used);
+        baselines_.add_script(used, known_as(source.file), is_beside_queue());
+    }
     if (source.is_by_default && assignment_.candidates.size() > 1)
         assignment_.ambiguous.push_back(source.file);
-    if (source.is_by_default && script.concerns_routing) {
-        auto& facts = servers_.named(server).facts();
-        facts.unnamed_scripts.push_back(source.file);
-        if (script.has_connect) facts.reconnecting_scripts.push_back(source.file);
-    }
     is_group_idle_ = is_group_idle_ && !script.concerns_routing;
     for (auto& one : script.messages) {
         senders_[result_.messages.size()] = std::move(one.senders);
@@ -663,7 +683,7 @@ std::optional<Reported> Importer::apply_removals(ImportedMessage& message, std::
                                         origin, *newer));
         auto& renewal = renewals_[ascii::lower(message.instance)][origin];
         if (index >= renewal.earlier_messages) return std::nullopt;
-        renewal.discarded.count += message.dialog.count;
+        renewal.discarded.push_back(message);
         return omission(message.place, Severity::note,
                         fmt::format("NEW_BROKER discards the waiting messages of '{}'", origin));
     }
@@ -723,9 +743,14 @@ void Importer::leave_out_lost_messages() {
         ++kept;
     }
     messages.erase(kept, messages.end());
+    remove_repeated_messages(messages);
     for (auto& one : result_.instances)
-        for (auto const& [database, renewal] : renewals_[ascii::lower(one.name)])
-            if (renewal.discarded.count > 0) one.discarded[database] = renewal.discarded;
+        for (auto& [database, renewal] : renewals_[ascii::lower(one.name)]) {
+            remove_repeated_messages(renewal.discarded);
+            for (auto const& message : renewal.discarded)
+                one.discarded.try_emplace(database, DiscardedMessages{renewal.script}).first->second.count +=
+                    message.dialog.count;
+        }
 }
 
 // A message keeps its own export time only if that is not its server's. A file with a message that was sent
@@ -745,34 +770,10 @@ void settle_export_times(Import& import) {
         if (later.contains({one.instance, one.place.file})) one.dialog.is_after_export = true;
 }
 
-// An export that names no server describes one of its own. It is ambiguous if a script's `:connect` names a
-// server with one of its databases.
-void Importer::find_exports_of_connected_servers() {
-    if (!assignment_.candidates.empty() || !servers_.has(local_server)) return;
-    auto& local = servers_.named(local_server);
-    if (!local.facts().unnamed_scripts.empty()) return;
-    auto const databases = local.databases();
-    for (auto const& server : servers_.all()) {
-        auto const is_shared = [&](std::string const& one) {
-            return !is_system_database(one) && server.has_database(one);
-        };
-        auto const names_it = [&](InstanceSources const& one) {
-            return ascii::equal_without_case(one.name, server.name());
-        };
-        if (&server != &local && connected_.contains(ascii::lower(server.name())) &&
-            !diagnosis::any_of(sources_, names_it) && diagnosis::any_of(databases, is_shared))
-            assignment_.candidates.push_back(server.name());
-    }
-    if (assignment_.candidates.empty()) return;
-    assignment_.candidates.emplace_back("or another one");
-    assignment_.ambiguous = unnamed_exports_;
-}
-
-Expected<Import> Importer::take() {
-    find_exports_of_connected_servers();
-    if (!assignment_.ambiguous.empty())
-        return tl::unexpected(
-            ambiguous_server(assignment_.ambiguous, assignment_.candidates, options_.option_names));
+tl::expected<Import, ImportError> Importer::take() {
+    for (auto const& one : sources_) connected_.erase(ascii::lower(one.name));
+    if (auto question = assumed_.required_names(assignment_, servers_, connected_))
+        return tl::unexpected(server_refusal(std::move(*question), options_.option_names));
     reconcile_independent_scripts(folder_scripts_, servers_, result_.reported);
     for (auto const& [key, files] : skipped_)
         result_.reported.push_back(skip_summary(key.first, key.second, files));
@@ -788,12 +789,13 @@ Expected<Import> Importer::take() {
         auto instance = server.instance();
         if (!instance) {
             auto const where = fmt::format("instance '{}': {}", server.name(), instance.error().where);
-            return tl::unexpected(Error{where, std::move(instance.error().message)});
+            return tl::unexpected(ImportError{{where, std::move(instance.error().message)}});
         }
         result_.instances.push_back({server.name(), std::move(*instance), server.background()});
     }
     std::move(given_.begin(), given_.end(), std::back_inserter(result_.instances));
     record_assumed_names(servers_, assignment_.complete, options_, result_);
+    assumed_.record(result_);
     result_.used_names.assign(binding().seen().used.begin(), binding().seen().used.end());
     result_.preview = baselines_.take();
     sequence_.add_queues(result_.messages);
@@ -810,7 +812,8 @@ Expected<Source> no_included_files(std::string const& path, std::string const& /
     return tl::unexpected(Error{path, "this file was not given"});
 }
 
-Expected<Import> import(std::vector<InstanceSources> const& sources, ImportOptions const& options) {
+tl::expected<Import, ImportError> import(std::vector<InstanceSources> const& sources,
+                                         ImportOptions const& options) {
     std::set<Source const*> related;
     if (sources.size() == 1 && sources.front().sources.size() == 1)
         related.insert(sources.front().sources.data());
@@ -829,6 +832,8 @@ Expected<Import> import(std::vector<InstanceSources> const& sources, ImportOptio
     auto fault = read();
     related = importer->related_files();
     if (!fault && !related.empty()) fault = read();
+    // Any other fault may come from the files that were left out.
+    if (auto refusal = importer->unreadable_files()) return tl::unexpected(std::move(*refusal));
     if (fault) return tl::unexpected(std::move(*fault));
     return importer->take();
 }

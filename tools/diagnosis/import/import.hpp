@@ -80,6 +80,25 @@ struct ImportedSource {
     bool is_script = false;
     /// A script that is not part of the Service Broker setup, so the rest can be checked without it.
     bool is_dispensable = false;
+    /// The server names in an export or a saved import, even if the caller gave it another.
+    std::vector<std::string> own_servers = {};
+};
+
+/// The files whose server only the user can name.
+struct ServerQuestion {
+    /// Empty if there is no question. Members of projects and included scripts follow their owners.
+    std::vector<std::string> files = {};
+    /// The servers that the input already has.
+    std::vector<std::string> servers = {};
+    /// One sentence, without a remedy or a period.
+    std::string reason = {};
+};
+
+struct ImportError : Error {
+    /// Has files if naming their servers is the remedy.
+    ServerQuestion question = {};
+    /// The error of each file, if files cannot be read.
+    std::vector<Error> unreadable = {};
 };
 
 /// What was read. The names of instances differ even without regard to case (ASCII), and each message is in
@@ -97,6 +116,8 @@ struct Import {
     std::vector<std::string> used_names = {};
     /// The JSON of an import does not keep it.
     ImportedPreview preview = {};
+    /// The files whose server was assumed, if that can matter. The JSON of an import does not keep it.
+    ServerQuestion server_question = {};
 };
 
 /// Where there are no files: the Error of each.
@@ -147,7 +168,8 @@ struct InstanceSources {
 /// An Error for a source that is none of these, for rows of an export that cannot be read (unless lenient),
 /// and for instances that cannot be (two enabled databases with one identifier); everything else that is
 /// wrong is reported.
-Expected<Import> import(std::vector<InstanceSources> const& sources, ImportOptions const& options);
+tl::expected<Import, ImportError> import(std::vector<InstanceSources> const& sources,
+                                         ImportOptions const& options);
 
 /// The JSON of an import. An Error's place is the pointer inside it. A message without `instance` is in the
 /// first.

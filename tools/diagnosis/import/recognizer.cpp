@@ -70,11 +70,11 @@ bool is_script(std::string const& name, std::string_view text) {
 
 // Web pages and emails align tables with no-break spaces. Names can contain them too, so they are replaced
 // only if the table is otherwise unreadable.
-Tables tables_in(std::string const& text) {
+Tables tables_in(std::string const& text, std::string_view lost_message) {
     auto const is_read = [](Tables const& tables) {
         return !tables.of_views.empty() && tables.faults.empty();
     };
-    auto tables = find_tables(text);
+    auto tables = find_tables(text, lost_message);
     constexpr std::string_view no_break_space = "\xC2\xA0";
     if (is_read(tables) || text.find(no_break_space) == std::string::npos) return tables;
     std::string spaced;
@@ -84,7 +84,7 @@ Tables tables_in(std::string const& text) {
         if (end < text.size()) spaced += ' ';
         at = end + no_break_space.size();
     }
-    auto others = find_tables(spaced);
+    auto others = find_tables(spaced, lost_message);
     return is_read(others) ? others : tables;
 }
 
@@ -103,7 +103,8 @@ tl::expected<Recognized, Unrecognized> recognize(Source const& source) {
             "SqlPackage /Action:Script");
     if (auto const format = binary_format(source.text))
         return refusal(fmt::format("expected a text file, found {}", *format));
-    if (auto error = zero_byte_error(source.text)) return tl::unexpected(as_damaged(std::move(*error)));
+    if (auto error = not_text_error(source))
+        return refusal(std::move(error->message), Unrecognized::Kind::not_text);
     auto text = without_quotation(without_console_codes(source.text));
     if (is_blank(without_leading_marks(text))) return refusal("the file is empty", Unrecognized::Kind::empty);
     // Exports can be large, so the usual ones are not scanned for another format.
@@ -116,7 +117,8 @@ tl::expected<Recognized, Unrecognized> recognize(Source const& source) {
     // A column list, or a string with JSON or XML, can look like a table. Only a script that the user named
     // may be a console session with its results.
     bool const is_script_file = has_script_extension(source.name) && begins_as_script(text);
-    auto tables = is_script_file && !source.folder.empty() ? Tables() : tables_in(text);
+    auto tables =
+        is_script_file && !source.folder.empty() ? Tables() : tables_in(text, lost_character_message(source));
     if (is_script_file && !has_broker_table(tables)) tables = {};
     if (tables.has_own_json && trimmed(text).front() == '{') {
         if (auto error = invalid_bytes_error(source)) return tl::unexpected(as_damaged(std::move(*error)));

@@ -28,6 +28,7 @@ struct Unrecognized : Error {
         empty,
         unrelated,  ///< nothing suggests that it was meant as input
         damaged,
+        not_text,  ///< see not_text_error
     };
     Kind kind = Kind::damaged;
 };

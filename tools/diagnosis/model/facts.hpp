@@ -128,6 +128,9 @@ struct ServerFacts {
     bool is_provisional = false;
     /// The `unnamed_scripts` that go on to name a server with `:connect`.
     std::vector<std::string> reconnecting_scripts = {};
+    /// For each database, the files that place it on this server, and `any_name` if one of them names the
+    /// server. Two databases without a common entry may be on different servers. Empty if none can be.
+    ByName<std::vector<std::string>> describing_files = {};
 
     friend bool operator==(ServerFacts const&, ServerFacts const&) = default;
 };

@@ -47,7 +47,7 @@ ExitStatus Diff::run() const {
         file.files = {path};
         auto const sources = file.sources();
         if (!sources) return tl::unexpected(sources.error());
-        auto import = formats::import(*sources, *reading);
+        auto import = import_sources(*sources, *reading);
         if (import) tell_important(import->reported);
         return import;
     };

@@ -37,7 +37,7 @@ Expected<EstateInput> EstateOptions::read(std::vector<formats::InstanceSources> 
         if (!alias) return tl::unexpected(alias.error());
         parsed.push_back({alias->name, alias->value});
     }
-    auto imported = formats::import(sources, api::with_aliases(*reading, parsed));
+    auto imported = import_sources(sources, api::with_aliases(*reading, parsed));
     if (!imported) return tl::unexpected(imported.error());
     auto reported = std::exchange(imported->reported, {});
     auto first_file = imported->sources.empty() ? "" : imported->sources.front().file;

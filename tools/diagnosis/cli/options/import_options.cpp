@@ -230,6 +230,16 @@ Expected<std::vector<formats::InstanceSources>> ImportOptions::sources() const {
     return all;
 }
 
+Expected<formats::Import> import_sources(std::vector<formats::InstanceSources> const& sources,
+                                         formats::ImportOptions const& options) {
+    auto import = formats::import(sources, options);
+    if (import) return std::move(*import);
+    Error pending{import.error().where, import.error().message};
+    auto const& files = import.error().unreadable;
+    for (std::size_t i = 1; i < files.size(); ++i) complain(std::exchange(pending, files[i]));
+    return tl::unexpected(std::move(pending));
+}
+
 void tell(std::vector<formats::Reported> const& reported) {
     for (auto const& one : reported) print_remark(one);
 }

@@ -54,6 +54,10 @@ struct NameAndValue {
 Expected<NameAndValue> name_and_value(std::string_view option, std::string const& text,
                                       std::string_view form = "NAME=VALUE");
 
+/// Like formats::import. If several files cannot be read, it returns the last error and prints the others.
+Expected<formats::Import> import_sources(std::vector<formats::InstanceSources> const& sources,
+                                         formats::ImportOptions const& options);
+
 /// Prints every remark about the input on standard error.
 void tell(std::vector<formats::Reported> const& reported);
 

@@ -61,7 +61,7 @@ migrations() {
 @test "unrelated files do not fail lint, even with --fail-on warning" {
     migrations
     truncate -s 1G deploy/trace.out
-    printf '\x01\x00\x93\x02' >deploy/blob.sql
+    printf '\x1F\x8B\x08\x00' >deploy/blob.sql
     echo 'USE $(Other)' >deploy/other.sql
     ssbroute lint --format json deploy >deploy/findings.json
     ssbroute import deploy >saved.json 2>/dev/null
@@ -75,7 +75,8 @@ migrations() {
     migrations
     ln -s nowhere deploy/gone.sql
     truncate -s 1G deploy/dump.sql
-    refused "deploy/dump.sql: larger than the limit of 32 MB" ssbroute lint deploy
+    run -2 --separate-stderr ssbroute lint deploy
+    [[ $stderr == *"deploy/dump.sql: larger than the limit of 32 MB"*--exclude*"deploy/gone.sql: cannot open the file"* ]]
     refused "deploy/gone.sql: cannot open the file" ssbroute lint deploy --exclude dump.sql
     [[ $stderr == *"leave it out with --exclude"* ]]
     run -0 ssbroute lint deploy --exclude dump.sql --exclude gone.sql
@@ -160,7 +161,7 @@ site() {
     site repo/east Shop Depot
     site repo/west Depot Shop
     refused "repo: " ssbroute where repo
-    [[ $stderr == *"servers of repo/east and repo/west with --instance"* ]]
+    [[ $stderr == *"with --instance"*"for repo/east, repo/west" ]]
     run -1 ssbroute where --check repo --instance east=repo/east --instance west=repo/west
     refused "repo/east/send.sql: this file could belong to several servers (east, west)" \
         ssbroute where repo --instance east=repo/east/objects.sql --instance west=repo/west/objects.sql
@@ -194,13 +195,13 @@ site() {
     run -0 ssbroute where --from Yard --to Crane repo
     contains "cannot tell" "a missing script"
     truncate -s 1G repo/Yard/post.sql
-    refused "repo/Yard/Yard.sqlproj: cannot read repo/Yard/post.sql" ssbroute where --from Yard --to Crane repo
+    refused "repo/Yard/post.sql: larger than the limit" ssbroute where --from Yard --to Crane repo
     [[ $stderr == *"32 MB"*"leave it out with --exclude"* ]]
     run -0 ssbroute where --json --from Yard --to Crane repo --exclude post.sql
     contains '"verdict":"arrives"'
     # The unreadable script may be the project's only Service Broker script.
     mv repo/Yard/objects.sql repo
-    refused "repo/Yard/Yard.sqlproj: cannot read repo/Yard/post.sql" ssbroute lint repo
+    refused "repo/Yard/post.sql: larger than the limit" ssbroute lint repo
 }
 
 @test "--exclude leaves out files and folders by name, wildcard or path" {

@@ -25,6 +25,14 @@ SH
     chmod +x sqlcmd
 }
 
+# unicode_sqlcmd KIND BODY: ./sqlcmd saves what BODY prints, as that kind of sqlcmd does with -u. go-sqlcmd writes a
+# byte order mark, and ODBC sqlcmd does not.
+unicode_sqlcmd() {
+    local mark=''
+    [ "$1" = odbc ] || mark='\xFF\xFE'
+    scripted "set -o pipefail; { printf '$mark'; ($2) | sed 's/\$/\\r/' | iconv -f UTF-8 -t UTF-16LE; } >\"\$out\""
+}
+
 # Starts the servers $sales and $parts, and sets the options in $real. Arguments go to `openssl req`.
 start_stand_ins() {
     local sqlcmd=$root/build-sqlcmd/bin/sqlcmd name
@@ -47,6 +55,31 @@ start_stand_ins() {
     contains '"name": "sales01"' '"name": "parts01"'
     [ "$(grep -c -- ' -N -b .* -E$' arguments)" -eq 2 ]
     [ -z "$(ls tmp)" ]
+}
+
+@test "both kinds of sqlcmd: the export is read from the server, as a file and in a folder" {
+    local kind
+    sed -i 's/ToParts/ZuGrößen/' sales01.json
+    for kind in go odbc; do
+        unicode_sqlcmd "$kind" 'tr -d "\n" <sales01.json; printf "\n\n"'
+        mkdir "$kind"
+        ./sqlcmd -o "$kind/export.json"
+        run -0 ssbroute import --sqlcmd ./sqlcmd --server sales01
+        contains ZuGrößen
+        run -0 ssbroute import "$kind/export.json"
+        contains ZuGrößen
+        run -0 ssbroute import "$kind"
+        contains ZuGrößen
+    done
+}
+
+@test "both kinds of sqlcmd: the server's error is shown" {
+    local kind
+    for kind in go odbc; do
+        unicode_sqlcmd "$kind" 'echo "Msg 297, Level 16, State 1"; echo "The user lacks permission."; exit 1'
+        refused "a: sqlcmd ended with status 1: Msg 297, Level 16, State 1 The user lacks permission." \
+            ssbroute where --sqlcmd ./sqlcmd --server a
+    done
 }
 
 @test "a script is applied to the live server" {

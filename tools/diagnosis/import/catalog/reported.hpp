@@ -28,6 +28,7 @@ enum class RemarkKind : std::uint8_t {
     database_exists,       ///< CREATE DATABASE of an existing database
     object_exists,         ///< the same for a route, service or endpoint
     undecodable,           ///< decoding has damaged a name or code
+    unreadable_message,    ///< a row of sys.transmission_queue with an invalid value
 };
 
 /// A remark on an input.

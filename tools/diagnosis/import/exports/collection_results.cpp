@@ -61,12 +61,13 @@ std::optional<LabeledResult> group_row(std::string_view line, GroupLayout const&
                          std::string(line.substr(offset)) + "\n"};
 }
 
-// The width that every line but the last has, if there are several lines.
+// The width that every line but the last has, if there are several lines. Blank lines do not count.
 std::optional<std::size_t> common_width(std::string_view text) {
     std::optional<std::size_t> common;
     for (TextLines lines(text); !lines.at_end();) {
         auto const width = width_of(lines.here().text, Measure::utf_16);
-        lines.advance();
+        do lines.advance();
+        while (!lines.at_end() && lines.here().text.empty());
         if (lines.at_end()) break;
         if (common.value_or(width) != width) return std::nullopt;
         common = width;

@@ -95,7 +95,9 @@ TEST(CutRows, AreRefusedAlthoughTheRemainderIsValid) {
     std::string text;
     for (int i = 0; i < 21; ++i) text += rows.at(static_cast<std::size_t>(i)).substr(0, 256) + "\n";
     text += whole.substr(std::size_t{21} * 2033);
-    EXPECT_THAT(servers_in(text), ElementsAre(HasSubstr("is cut off after 256 characters")));
+    for (auto const* footer : {"", "\n", "\r\n\r\n", "\n\n(22 rows affected)\n", "\n  \n"})
+        EXPECT_THAT(servers_in(text + footer), ElementsAre(HasSubstr("is cut off after 256 characters")))
+            << footer;
 }
 
 TEST(CutRows, AreDetectedAtAnyWidthFromMissingViews) {
@@ -108,6 +110,7 @@ TEST(CutRows, AreNotWrappedRows) {
     for (auto const& row : pieces(result_of("A", 5)))
         for (auto const& line : pieces(row, 256)) text += line + "\n";
     EXPECT_FALSE(find_tables(text).end);
+    EXPECT_FALSE(find_tables(text + "\n(5 rows affected)\n").end);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "diagnosis/import/exports/surroundings.hpp"
+#include "diagnosis/import/exports/values.hpp"
 #include "diagnosis/import/exports/views.hpp"
 #include "model/ascii.hpp"
 #include "text/trim.hpp"
@@ -19,6 +20,9 @@ struct Value {
     std::string text;
     Quoted quoted = Quoted::no;
     Position position;
+    // The white space after an unquoted text.
+    std::string_view suffix = {};
+    bool is_padded = false;
 };
 
 struct Record {
@@ -67,23 +71,31 @@ private:
         return true;
     }
 
-    void skip_spaces() {
+    // Returns whether there were any, apart from carriage returns.
+    bool skip_spaces() {
+        bool has_spaces = false;
         while (!at_end() && text_[at_] != separator_ &&
                (text_[at_] == ' ' || text_[at_] == '\r' || text_[at_] == '\t'))
-            take();
+            has_spaces = take() != '\r' || has_spaces;
+        return has_spaces;
     }
 
     Value value() {
-        skip_spaces();
+        bool const is_indented = skip_spaces();
         Value value{{}, Quoted::no, here_};
         if (take_if('"')) {
             value.quoted = Quoted::yes;
             quoted_into(value);
-            skip_spaces();
+            value.is_padded = skip_spaces() || is_indented;
             return value;
         }
-        while (!at_end_of_line() && text_[at_] != separator_) value.text += take();
-        value.text = std::string(trimmed(value.text));
+        auto const begin = at_;
+        while (!at_end_of_line() && text_[at_] != separator_) take();
+        auto written = text_.substr(begin, at_ - begin);
+        while (written.ends_with('\r')) written.remove_suffix(1);
+        value.text = trimmed(written);
+        value.suffix = written.substr(written.find(value.text) + value.text.size());
+        value.is_padded = is_indented || !value.suffix.empty();
         return value;
     }
 
@@ -117,6 +129,31 @@ std::size_t length_of(Record const& record, std::size_t columns) {
     auto length = record.values.size();
     while (length > columns && record.values[length - 1].text.empty()) --length;
     return length;
+}
+
+std::ptrdiff_t count_padded(Record const& record) {
+    return std::count_if(record.values.begin(), record.values.end(),
+                         [](Value const& value) { return value.is_padded; });
+}
+
+bool has_service_name(Record const& record, std::size_t index, KnownColumns const& columns) {
+    auto const column = columns.at(index);
+    if (column != Column::name)
+        return column == Column::remote_service_name || column == Column::to_service_name ||
+               column == Column::from_service_name || column == Column::service_name;
+    for (std::size_t i = 0; i < record.values.size(); ++i)
+        if (columns.at(i) == Column::view_name)
+            return view_named(record.values[i].text) == CatalogueView::services;
+    return view_of(columns) == CatalogueView::services;
+}
+
+// Service names are compared byte by byte. A client that pads values does so in more than one column.
+void restore_service_name(Record& record, KnownColumns const& columns) {
+    if (count_padded(record) != 1) return;
+    for (std::size_t i = 0; i < record.values.size(); ++i)
+        if (auto& value = record.values[i]; value.is_padded && has_service_name(record, i, columns) &&
+                                            !is_null({.text = value.text, .position = {}}, std::nullopt))
+            value.text += value.suffix;
 }
 
 Row row_of(Record record, Position position) {
@@ -187,7 +224,10 @@ std::vector<std::string> raw_values_in(std::string_view line, char separator) {
 }
 
 Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::vector<Fault>& faults) {
-    Table table{lines.here().position(), values_in(lines.here().text, separator)};
+    auto const header = RecordReader(TextLines(lines.here().text), separator).read();
+    bool const is_header_padded = count_padded(header) > 0;
+    Table table{lines.here().position(), names_in(header)};
+    KnownColumns const known(table.columns);
     auto const columns = table.columns.size();
     bool after_gap = false;
     for (lines.advance(); !lines.at_end();) {
@@ -201,7 +241,7 @@ Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::
             continue;
         }
         if (table.rows.size() + faults.size() >= most_rows) {
-            faults.push_back({line.position(), too_many_rows});
+            faults.push_back({line.position(), too_many_rows, true});
             lines.go_to({line.number, lines.text().size()});
             break;
         }
@@ -230,6 +270,7 @@ Table read_delimited(TextLines& lines, char separator, IsHeader is_header, std::
                                                            columns, length)});
         else {
             record.values.resize(std::min(length, record.values.size()));
+            if (!is_header_padded) restore_service_name(record, known);
             table.rows.push_back(row_of(std::move(record), line.position()));
         }
     }

@@ -93,6 +93,7 @@ public:
         : file_(file), database_(database), option_names_(option_names) {}
 
     Export read(Tables const& tables) {
+        lost_message_ = tables.lost_message;
         if (tables.server_error)
             report(tables.server_error->position, Severity::warning,
                    "rows may be missing after " + tables.server_error->message);
@@ -155,6 +156,11 @@ private:
         result_.reported.push_back(omission(place_in_file(position), severity, std::move(message)));
     }
     void report(Fault const& fault) { report(fault.position, Severity::error, fault.message); }
+    void report(Fault const& fault, CatalogueView view) {
+        report(fault);
+        if (view == CatalogueView::transmission_queue)
+            result_.reported.back().kind = RemarkKind::unreadable_message;
+    }
 
     void report_other(Table const& table) {
         auto const missing = missing_column(table.columns);
@@ -312,7 +318,7 @@ private:
 
     void read(CatalogueView view, RowValues const& row, Nulls nulls) {
         met(view);
-        if (auto const fault = row.fault_of_row(nulls)) return report(*fault);
+        if (auto const fault = row.fault_of_row(nulls, lost_message_)) return report(*fault, view);
         auto* server = server_of(row);
         if (server == nullptr) return;
         switch (view) {
@@ -342,7 +348,7 @@ private:
     std::optional<Value> parsed(RowValues const& row, RowParser<Value> parse) {
         auto value = parse(row, place_in_file(row.position()));
         if (value) return std::move(*value);
-        report(value.error());
+        report(value.error(), row.view());
         return std::nullopt;
     }
 
@@ -458,6 +464,7 @@ private:
     std::string const& file_;
     std::optional<std::string> const& database_;
     OptionNames const& option_names_;
+    std::string_view lost_message_;
     Export result_;
     // The rest describes the part that is being read.
     std::vector<ServerRows> servers_;
@@ -488,7 +495,7 @@ std::optional<Error> unreadable_row(std::vector<Reported> const& reported, Stric
         fmt::format("line {}, column {}: {}", error->place.line, error->place.column, error->message);
     // Skipping a row of any other view changes the answers, for example to a false "no route".
     if (std::all_of(error, reported.end(), [](Reported const& one) {
-            return one.severity != Severity::error || one.message.starts_with("sys.transmission_queue, ");
+            return one.severity != Severity::error || one.kind == RemarkKind::unreadable_message;
         }))
         message += fmt::format(" ({} skips such rows)", option_names.lenient);
     return Error{"", std::move(message)};

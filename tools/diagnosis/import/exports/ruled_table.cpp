@@ -351,7 +351,7 @@ Table read_ruled(TextLines& lines, std::vector<Fault>& faults) {
             (after_gap || !head.splitter.rule().is_framed) && head_at(lines).has_value();
         if (begins_another || (after_gap && (is_border || !reader.fits_columns(line.text)))) break;
         if (rows.size() == most_rows) {
-            faults.push_back({line.position(), too_many_rows});
+            faults.push_back({line.position(), too_many_rows, true});
             lines.go_to({line.number, lines.text().size()});
             break;
         }

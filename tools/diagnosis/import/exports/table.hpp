@@ -31,6 +31,8 @@ struct Position {
 struct Fault {
     Position position;
     std::string message;
+    /// The rest of the file was not read.
+    bool is_final = false;
 
     friend bool operator==(Fault const&, Fault const&) = default;
 };

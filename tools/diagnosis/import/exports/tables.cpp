@@ -74,9 +74,8 @@ public:
             if (found_.of_views.size() > most_columns)
                 found_.end = {lines_.here().position(), too_many_tables};
         }
-        // The rest of the file was not read, so this is no row that could be skipped.
         for (auto const& fault : found_.faults)
-            if (fault.message == too_many_rows) found_.end = fault;
+            if (fault.is_final) found_.end = fault;
         add(single_objects_.take());
         if (!found_.of_views.empty())
             std::move(lookalikes_.begin(), lookalikes_.end(), std::back_inserter(found_.others));
@@ -306,8 +305,9 @@ private:
 
 }  // namespace
 
-Tables find_tables(std::string_view text) {
+Tables find_tables(std::string_view text, std::string_view lost_message) {
     auto found = TableFinder(text).find();
+    found.lost_message = lost_message;
     if (!has_lost_characters(text)) return found;
     // A damaged header can hide its column or its whole table. Headers ignore underscores in every layout.
     auto const filled = TableFinder(with_lost_characters_as('_', text)).find();
@@ -322,7 +322,7 @@ Tables find_tables(std::string_view text) {
                                       })
                             .first;
     if (hidden != filled.of_views.end())
-        found.end = {hidden->position, fmt::format("in a column name, {}", not_utf_8)};
+        found.end = {hidden->position, fmt::format("in a column name, {}", lost_message)};
     return found;
 }
 

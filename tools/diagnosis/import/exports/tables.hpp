@@ -2,10 +2,12 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
 #include "diagnosis/import/exports/table.hpp"
+#include "io/text_encoding.hpp"
 
 namespace ssbroute::formats {
 
@@ -26,6 +28,8 @@ struct Tables {
     std::optional<Position> changed_at = std::nullopt;
     /// The text has one of ssbroute's own JSON objects: an import, an instance or a scenario.
     bool has_own_json = false;
+    /// The `lost_character_message` of the source.
+    std::string_view lost_message = not_utf_8;
 };
 
 /// Finds tables in UTF-8 text by their headers, ignoring the text around them:
@@ -36,7 +40,7 @@ struct Tables {
 /// - JSON and XML, even if broken into lines or saved in a cell of a grid.
 ///
 /// T-SQL comments and statements are skipped. Reading ends at a known header that has lost characters.
-Tables find_tables(std::string_view text);
+Tables find_tables(std::string_view text, std::string_view lost_message = not_utf_8);
 
 /// Replaces each U+FFFD. The result only shows whether the damage matters, and must not be applied.
 std::string with_lost_characters_as(char filler, std::string_view text);

@@ -198,14 +198,14 @@ std::optional<Column> RowValues::column_with_two_values(Nulls nulls) const {
     return std::nullopt;
 }
 
-std::optional<Fault> RowValues::fault_of_row(Nulls nulls) const {
+std::optional<Fault> RowValues::fault_of_row(Nulls nulls, std::string_view lost_message) const {
     if (missing_) return fault(*missing_, "the row ends before this column");
     // The server translates a status, so it can be in any code page.
     for (std::size_t i = 0; i < cells_.size(); ++i)
         if (auto const column = static_cast<Column>(i); column != Column::transmission_status &&
                                                         cells_[i] != nullptr &&
                                                         has_lost_characters(cells_[i]->text))
-            return fault(column, not_utf_8);
+            return fault(column, lost_message);
     if (auto const column = column_with_two_values(nulls))
         return fault(*column, "the row has this column twice, with different values; remove or rename one");
     for (auto const column :

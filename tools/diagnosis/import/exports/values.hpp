@@ -36,6 +36,7 @@ public:
     RowValues(CatalogueView view, Row const& row, KnownColumns const& columns,
               std::vector<SkippedValue>* skipped = nullptr);
 
+    [[nodiscard]] CatalogueView view() const { return view_; }
     [[nodiscard]] Position position() const { return row_.position; }
     [[nodiscard]] Position position(Column column) const;
 
@@ -51,7 +52,7 @@ public:
     /// Whether a row of sys.routes or sys.services has nothing but its database name.
     [[nodiscard]] bool has_only_its_database() const;
     /// A problem with the whole row: a truncated name or address, missing columns, or two values for one.
-    [[nodiscard]] std::optional<Fault> fault_of_row(Nulls nulls) const;
+    [[nodiscard]] std::optional<Fault> fault_of_row(Nulls nulls, std::string_view lost_message) const;
 
     /// Formats a fault as `sys.routes, address: MESSAGE`.
     [[nodiscard]] Fault fault(Column column, std::string_view message) const;

@@ -99,9 +99,11 @@ protected:
         constexpr uid_t nobody = 65534;
         auto const user = geteuid();
         EXPECT_EQ(seteuid(user == 0 ? nobody : user), 0);
-        auto const result = InputReader().read((root / input).string()).and_then([&](auto const& sources) {
-            return import({{"", sources}}, options);
-        });
+        auto const result = InputReader()
+                                .read((root / input).string())
+                                .and_then([&](auto const& sources) -> Expected<Import> {
+                                    return import({{"", sources}}, options);
+                                });
         EXPECT_EQ(seteuid(user), 0);
         fs::permissions(root / "closed", fs::perms::owner_all);
         return result ? "" : result.error().where + ": " + result.error().message;

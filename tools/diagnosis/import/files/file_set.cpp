@@ -1,6 +1,7 @@
 #include "diagnosis/import/files/file_set.hpp"
 
 #include <algorithm>
+#include <fmt/format.h>
 #include <string_view>
 #include <utility>
 
@@ -86,10 +87,15 @@ Expected<std::vector<std::string>> FileSet::matching(std::string const& pattern)
     return files;
 }
 
+Error FileSet::lost_character_error(Place const& place) const {
+    return {known_as(place.file),
+            fmt::format("line {}: {}", place.line,
+                        read(place.file).map(lost_character_message).value_or(not_utf_8))};
+}
+
 Expected<Source> as_script_text(Source source) {
     if (source.file_size() > largest_source) return tl::unexpected(Error{source.name, too_large()});
-    if (auto error = zero_byte_error(source.text))
-        return tl::unexpected(in_source(source, std::move(*error)));
+    if (auto error = not_text_error(source)) return tl::unexpected(in_source(source, std::move(*error)));
     source.text = without_console_codes(std::move(source.text));
     return source;
 }

@@ -27,6 +27,8 @@ public:
     [[nodiscard]] ReadIncluded as_project() const;
     /// The files that match a normalized pattern, in path order.
     [[nodiscard]] Expected<std::vector<std::string>> matching(std::string const& pattern) const;
+    /// The error for a character that was lost in decoding.
+    [[nodiscard]] Error lost_character_error(Place const& place) const;
 
 private:
     [[nodiscard]] Expected<Source> included(std::string const& path, std::string const& including) const;

@@ -105,7 +105,7 @@ std::vector<Source> unrelated_files() {
         {"query.sql", "SELECT\n\n  to_service_name, transmission_status\nFROM sys.transmission_queue\n"},
         {"literal.sql", "DECLARE @j nvarchar(99) = '\n\n{\"a\": [1,]}\n'\n"},
         {"create.sql", "CREATE DATABASE Fleet"},
-        {"binary.sql", "\1\0\0\2\x81"s},
+        {"binary.sql", "\x1F\x8B\x08\0"s},
         {"notes.txt", in_utf_16("Use the blue van\n").substr(2)},
         {"howto.txt", "F\xFCr den Test:\n\nUSE Fleet\n" + route("R")},
         {"query.txt", "\xA0SELECT 1\nGO\n"},
@@ -241,7 +241,9 @@ TEST(RelatedFiles, AreErrorsIfTheyAreDamaged) {
     for (auto const& file :
          std::vector<Source>{{"cut.json", R"({"server_properties":[{"server_na)"},
                              {"cut.json", in_utf_16(R"([{"name":"R","remote_service_name":"S","addr)")},
-                             {"no-mark.sql", in_utf_16("DROP DATABASE Fleet").substr(2)},
+                             {"no-mark.sql", in_utf_16("DROP DATABASE Fleet").substr(3)},
+                             {"odd.sql", in_utf_16("-- note") + "\n"},
+                             {"zero.sql", "note\0"s},
                              {"code-page.sql", "DROP\xA0ROUTE R"},
                              {.name = "closed.sql", .text = "", .read_error = "cannot open the file"},
                              {.name = "huge.sql", .text = "INSERT", .unread_bytes = largest_source},
@@ -258,10 +260,28 @@ TEST(RelatedFiles, AreErrorsIfTheyAreDamaged) {
         Not(IsEmpty()));
 }
 
+TEST(RelatedFiles, ThatCannotBeDecodedAreNamedInOneRefusal) {
+    auto const files = in_folder({setup(),
+                                  {"t.sql", "USE Fleet DROP ROUTE [\xE9]"},
+                                  {"u.csv", "db,name,service_id\nFleet,\xE9,1\n"},
+                                  {"v.sql", "-- note\0"s},
+                                  {"w.sql", "USE Fleet DROP SERVICE [\xE9]"}});
+    auto const error = import({{"", files}}, test::import_options()).error();
+    EXPECT_EQ(error.unreadable.size(), 4);
+    auto const text = error.where + error.message;
+    for (auto const* file : {"t.sql", "u.csv", "v.sql", "w.sql"}) EXPECT_THAT(text, HasSubstr(file));
+    EXPECT_LT(text.find("--exclude"), text.find("w.sql"));
+}
+
+TEST(RelatedFiles, AreReadAsSqlcmdWritesThemWithoutAMark) {
+    EXPECT_THAT(routes(scan({{"a.csv", in_utf_16(routes_of("A").text).substr(2)}})),
+                ElementsAre("(local)/Fleet/R"));
+}
+
 TEST(RelatedFiles, AreErrorsWithAnyExtensionIfTheyCannotBeDecoded) {
     std::string const script = "ALTER DATABASE Fleet SET DISABLE_BROKER\nGO\n";
     for (auto const& text :
-         {in_utf_16(script).substr(2), "\xA0" + script, "DROP\xA0ROUTE R"s,
+         {"\0"s + in_utf_16(script).substr(2, script.size() * 2 - 1), "\xA0" + script, "DROP\xA0ROUTE R"s,
           "Name,BrokerEnabled\xA0\nFleet,0\n"s, "db,name\xA0,service_id\nFleet,Depot,1\n"s})
         EXPECT_THAT(routes(scan({setup(), {"z.txt", text}})),
                     ElementsAre(AllOf(StartsWith("repo/z.txt: line 1"), HasSubstr("as UTF-8"),

@@ -39,12 +39,12 @@ std::optional<Skipped> skip_unrecognized(Source const& source, Unrecognized cons
                                          Neighbors& neighbors) {
     bool const is_script = has_script_extension(source.name);
     if (fault.kind == Unrecognized::Kind::empty && is_script) return Skipped{"empty"};
-    bool const is_damaged_input = fault.kind == Unrecognized::Kind::damaged &&
-                                  (mentions_broker_catalog(source.text) || is_broker_script_file(source) ||
-                                   is_failed_export(source, neighbors));
-    bool const is_undecodable_script = is_script && fault.kind == Unrecognized::Kind::damaged &&
-                                       begins_as_script(without_zero_bytes(source.text));
-    if (is_damaged_input || is_undecodable_script)
+    bool const is_damaged =
+        fault.kind == Unrecognized::Kind::damaged || fault.kind == Unrecognized::Kind::not_text;
+    bool const is_script_text =
+        is_script && (fault.kind == Unrecognized::Kind::not_text || begins_as_script(source.text));
+    if (is_damaged && (is_script_text || mentions_broker_catalog(source.text) ||
+                       is_broker_script_file(source) || is_failed_export(source, neighbors)))
         return Skipped{fault.message, "", Skipped::Kind::unreadable};
     return Skipped::unrelated(fault.message);
 }
@@ -166,18 +166,24 @@ std::optional<Skipped> skip_recognized(Source const& source,
     if (rest.text == source.text) return skipped;
     if (auto const content = recognize(rest); !content || skip_content(rest, content, neighbors))
         return skipped;
-    auto const error = zero_byte_error(source.text)
-                           .value_or(invalid_bytes_error(source).value_or(Error{"", std::string(not_utf_8)}));
+    auto const error = not_text_error(source).value_or(
+        invalid_bytes_error(source).value_or(Error{"", std::string(lost_character_message(source))}));
     return Skipped{error.message, "", Skipped::Kind::unreadable};
 }
 
-std::string some_file_names(std::vector<std::string> const& paths) {
+std::string short_list(std::vector<std::string> const& names) {
     constexpr std::size_t most_names = 5;
-    std::string names;
-    for (std::size_t i = 0; i < std::min(paths.size(), most_names); ++i)
-        names += (i == 0 ? "" : ", ") + shortened(paths::file_name(paths[i]));
-    return paths.size() > most_names ? fmt::format("{} and {} more", names, paths.size() - most_names)
-                                     : names;
+    constexpr std::size_t longest = 300;
+    std::string list;
+    std::size_t count = 0;
+    for (; count < std::min(names.size(), most_names) && list.size() < longest; ++count)
+        list += (count == 0 ? "" : ", ") + names[count];
+    return count < names.size() ? fmt::format("{} and {} more", list, names.size() - count) : list;
+}
+
+std::string some_file_names(std::vector<std::string> paths) {
+    for (auto& path : paths) path = shortened(paths::file_name(path));
+    return short_list(paths);
 }
 
 Reported skip_summary(std::string const& folder, Skipped::Kind kind, std::vector<std::string> const& paths) {

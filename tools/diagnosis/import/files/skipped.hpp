@@ -61,8 +61,10 @@ std::optional<Skipped> skip_recognized(Source const& source,
                                        tl::expected<Recognized, Unrecognized> const& recognized,
                                        Neighbors& neighbors);
 
-/// A short list of file names, such as `a.txt, b.csv and 12 more`.
-std::string some_file_names(std::vector<std::string> const& paths);
+/// A list such as `a.txt, b.csv and 12 more`.
+std::string short_list(std::vector<std::string> const& names);
+/// The same, without the files' folders.
+std::string some_file_names(std::vector<std::string> paths);
 
 /// The warning about all files of one kind that were skipped in a folder.
 Reported skip_summary(std::string const& folder, Skipped::Kind kind, std::vector<std::string> const& paths);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <optional>
+#include <string_view>
 #include <unordered_set>
 #include <utility>
 
@@ -24,7 +25,8 @@ public:
         : files_(files),
           project_{source.name},
           seen_{paths::key(source.name)},
-          is_named_(source.folder.empty()) {}
+          is_named_(source.folder.empty()),
+          lost_message_(lost_character_message(source)) {}
 
     Expected<Project> load(ProjectFile const& file, ScriptVariables const& overrides) {
         read_options(file);
@@ -39,7 +41,7 @@ public:
         project_.post_deployment = read_deployment_scripts(file.post_deployment);
         read_objects(file);
         require_intact_variables();
-        if (fault_ && !project_.unreadable_file) return tl::unexpected(*fault_);
+        if (fault_ && project_.unreadable_files.empty()) return tl::unexpected(*fault_);
         project_.unbuilt = file.unbuilt;
         std::sort(project_.objects.begin(), project_.objects.end(),
                   [](Source const& a, Source const& b) { return paths::precedes(a.name, b.name); });
@@ -56,7 +58,8 @@ private:
         for (auto const& used : {database, file.property("Trustworthy"), file.property("ServiceBrokerOption"),
                                  file.property("EnableDefaultSqlItems")})
             if (used && has_lost_characters(used->value))
-                fault_ = {project_.file, fmt::format("line {}: {}", used->place.line, not_utf_8)};
+                fault_ = files_.lost_character_error(used->place.file.empty() ? Place{project_.file}
+                                                                              : used->place);
         if (auto const option = file.property("Trustworthy"))
             project_.is_trustworthy = {ascii::equal_without_case(option->value, "true"), option->place};
         auto const option = file.property("ServiceBrokerOption");
@@ -83,7 +86,7 @@ private:
             };
             if (has_lost_characters(name) ||
                 std::any_of(project_.members.begin(), project_.members.end(), uses_it))
-                fault_ = {project_.file, fmt::format("variable {}: {}", name, not_utf_8)};
+                fault_ = {project_.file, fmt::format("variable {}: {}", name, lost_message_)};
         }
     }
 
@@ -107,8 +110,8 @@ private:
                 fmt::format("cannot read {}, which the project lists: {}", path, source.error().message);
             bool const is_missing =
                 files_.find(path) == nullptr && files_.matching(path) == std::vector<std::string>();
-            if (is_named_ || !is_missing) fault_ = {project_.file, message};
-            if (!is_missing) project_.unreadable_file = fault_;
+            if (!is_missing) project_.unreadable_files.push_back({path, source.error().message});
+            if (is_missing && is_named_) fault_ = {project_.file, message};
             project_.reported.push_back({{project_.file}, Severity::warning, std::move(message)});
             if (is_project_file(path))
                 project_.is_incomplete = true;
@@ -130,6 +133,7 @@ private:
     void read_objects(ProjectFile const& file) {
         project_.reported.insert(project_.reported.end(), file.reported.begin(), file.reported.end());
         project_.variables.insert(file.variables.begin(), file.variables.end());
+        for (auto const& path : file.imports) add_member(path);
         for (auto const& [path, doubt] : file.doubted_files)
             if (auto const source = files_.read(path); !source || is_project_file(path) ||
                                                        mentions_broker(source->text) ||
@@ -163,6 +167,7 @@ private:
     Project project_;
     std::unordered_set<std::string> seen_;
     bool is_named_;
+    std::string_view lost_message_;
     std::optional<Error> fault_;
 };
 

@@ -30,8 +30,8 @@ struct Project {
     bool is_incomplete = false;
     /// Why the project may or may not have a file that concerns Service Broker.
     std::optional<Doubt> doubted_file = {};
-    /// A listed file exists but cannot be read, so the project must not be published.
-    std::optional<Error> unreadable_file = {};
+    /// The listed files that exist but cannot be read. With any, the project must not be published.
+    std::vector<Error> unreadable_files = {};
 };
 
 /// Loads a .sqlproj and the files that it lists. `variables` override the project's own. A missing file is

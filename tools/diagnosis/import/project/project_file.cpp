@@ -3,15 +3,18 @@
 #include <algorithm>
 #include <charconv>
 #include <cstddef>
+#include <deque>
 #include <fmt/format.h>
 #include <optional>
 #include <pugixml.hpp>
+#include <set>
 #include <utility>
 
 #include "diagnosis/import/catalog/in_order.hpp"
 #include "diagnosis/import/exports/text_lines.hpp"
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
+#include "diagnosis/import/tsql/broker_text.hpp"
 #include "diagnosis/import/tsql/statement.hpp"
 #include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
@@ -49,28 +52,45 @@ std::optional<bool> compare_operands(std::string_view condition) {
     return ascii::equal_without_case(left, right) == (condition[at] == '=');
 }
 
+// The build tools' own files define nothing of the database.
+bool is_tool_import(pugi::xml_node import) {
+    auto const path = ascii::lower(import.attribute("Project").value());
+    return !import.attribute("Sdk").empty() || paths::file_name(path).starts_with("microsoft.") ||
+           path.starts_with("$(msbuildextensionspath");
+}
+
+// The project file, or a file that it imports.
+struct BuildFile {
+    std::string name;
+    // Its path from the project's folder.
+    std::string relative_path;
+    // Why it may not be imported.
+    std::optional<Doubt> doubt;
+    std::vector<std::ptrdiff_t> line_starts;
+    pugi::xml_document document;
+
+    [[nodiscard]] Place place_at(std::ptrdiff_t offset) const {
+        auto const line =
+            std::upper_bound(line_starts.begin(), line_starts.end(), offset) - line_starts.begin();
+        return {name, static_cast<std::size_t>(std::max<std::ptrdiff_t>(line, 1))};
+    }
+};
+
+// As in MSBuild, a first pass evaluates the properties and imports, and a second one the items.
 class ProjectEvaluator {
 public:
-    ProjectEvaluator(Source const& source, FileSet const& files) : source_(source), files_(files) {
-        for (TextLines lines(source.text); !lines.at_end(); lines.advance())
-            line_starts_.push_back(static_cast<std::ptrdiff_t>(lines.here().offset));
-    }
+    ProjectEvaluator(Source const& source, FileSet const& files) : source_(source), files_(files) {}
 
     Expected<ProjectFile> evaluate() {
-        pugi::xml_document document;
-        auto const parsed = document.load_buffer(source_.text.data(), source_.text.size(),
-                                                 pugi::parse_default, pugi::encoding_utf8);
-        if (parsed.status != pugi::status_ok)
-            return tl::unexpected(Error{
-                source_.name,
-                fmt::format("line {}: invalid XML: {}", place_at(parsed.offset).line, parsed.description())});
-        auto const root = document.child("Project");
-        if (root.empty())
-            return tl::unexpected(
-                Error{source_.name, "not a database project: the <Project> element is missing"});
-        read_properties(root);
-        read_items(root);
-        report_unevaluated(root);
+        auto const file_name = paths::file_name(source_.name);
+        result_.properties = {
+            {"MSBuildProjectName", {std::string(file_name.substr(0, file_name.rfind('.')))}},
+            {"MSBuildProjectDirectory", {"."}},
+            {"Configuration", {"Debug"}},
+            {"Platform", {"AnyCPU"}}};
+        seen_.insert(paths::key(source_.name));
+        read_file(source_, std::string(file_name), std::nullopt);
+        if (!fault_) read_items(build_files_.front().document.child("Project"));
         if (fault_) return tl::unexpected(*fault_);
         return std::move(result_);
     }
@@ -78,14 +98,86 @@ public:
 private:
     using Items = InOrder<std::string, WithoutCase>;
 
-    [[nodiscard]] Place place_at(std::ptrdiff_t offset) const {
-        auto const line =
-            std::upper_bound(line_starts_.begin(), line_starts_.end(), offset) - line_starts_.begin();
-        return {source_.name, static_cast<std::size_t>(std::max<std::ptrdiff_t>(line, 1))};
+    [[nodiscard]] BuildFile const& file_of(pugi::xml_node node) const { return *by_root_.at(node.root()); }
+    [[nodiscard]] Place place_of(pugi::xml_node node) const {
+        return file_of(node).place_at(node.offset_debug());
+    }
+
+    void enter_file_of(pugi::xml_node node) {
+        auto const folder = paths::beside(file_of(node).relative_path, "");
+        result_.properties["MSBuildThisFileDirectory"] = {(folder.empty() ? "." : folder) + "/"};
+    }
+
+    void read_file(Source const& source, std::string relative_path, std::optional<Doubt> doubt) {
+        auto& file = build_files_.emplace_back();
+        file.name = source.name;
+        file.relative_path = std::move(relative_path);
+        file.doubt = std::move(doubt);
+        for (TextLines lines(source.text); !lines.at_end(); lines.advance())
+            file.line_starts.push_back(static_cast<std::ptrdiff_t>(lines.here().offset));
+        auto const parsed = file.document.load_buffer(source.text.data(), source.text.size(),
+                                                      pugi::parse_default, pugi::encoding_utf8);
+        by_root_[file.document.root()] = &file;
+        auto const root = file.document.child("Project");
+        if (parsed.status != pugi::status_ok)
+            fault_ = {source.name, fmt::format("line {}: invalid XML: {}", file.place_at(parsed.offset).line,
+                                               parsed.description())};
+        else if (root.empty())
+            fault_ = {source.name, "not a database project: the <Project> element is missing"};
+        for (auto const node : root.children()) read_element(node);
+    }
+
+    void read_element(pugi::xml_node node) {
+        if (fault_) return;
+        enter_file_of(node);
+        std::string_view const name = node.name();
+        if (name == "PropertyGroup") read_properties(node);
+        if (name == "ItemGroup" || name == "Choose") deferred_.push_back(node);
+        if (name == "Import" && !is_tool_import(node) && condition_of(node).value_or(true)) read_import(node);
+        if (name == "ImportGroup" && condition_of(node).value_or(true))
+            for (auto const import : node.children("Import")) read_element(import);
+    }
+
+    // The path from the project's folder. A relative import starts in the folder of its own file.
+    std::string import_path(pugi::xml_node import, std::string_view written) {
+        auto const path = without_percent_escapes(expand(written));
+        return written.starts_with("$(") ? paths::normalized(path)
+                                         : paths::beside(file_of(import).relative_path, path);
+    }
+
+    void read_import(pugi::xml_node import) {
+        std::string const written = import.attribute("Project").value();
+        auto const relative_path = import_path(import, written);
+        auto const pattern = paths::beside(source_.name, relative_path);
+        auto const condition = ascii::lower(import.attribute("Condition").value());
+        auto const conditions =
+            condition + ' ' + ascii::lower(import.parent().attribute("Condition").value());
+        bool const is_optional = has_phrase(conditions, "exists") && !has_phrase(conditions, "or") &&
+                                 conditions.find("!exists") == std::string::npos;
+        // Such a condition holds whenever there is a file to read.
+        if (ascii::equal_without_case(trimmed(condition), "exists('" + written + "')"))
+            import.remove_attribute("Condition");
+        auto const doubt = doubt_on(import);
+        std::vector const itself = {pattern};
+        for (auto const& path :
+             paths::has_wildcard(pattern) ? files_.matching(pattern).value_or(itself) : itself) {
+            if (!seen_.insert(paths::key(path)).second) continue;
+            auto const source = files_.read(path);
+            if (!source && is_optional && files_.matching(path) == std::vector<std::string>()) continue;
+            if (!source) {
+                warn(import, fmt::format("cannot read {}, which the project imports: {}", path,
+                                         source.error().message));
+                result_.doubted_files.emplace(path, Doubt{place_of(import), "a missing import"});
+                continue;
+            }
+            result_.imports.push_back(path);
+            // An excluded file is empty.
+            if (!source->text.empty()) read_file(*source, relative_path, doubt);
+        }
     }
 
     void warn(pugi::xml_node node, std::string message) {
-        result_.reported.push_back({place_at(node.offset_debug()), Severity::warning, std::move(message)});
+        result_.reported.push_back({place_of(node), Severity::warning, std::move(message)});
     }
 
     // Replaces `$(Name)`. An undefined property is empty.
@@ -122,9 +214,9 @@ private:
     std::optional<Doubt> doubt_on(pugi::xml_node element) {
         for (auto const node : {element, element.parent()})
             if (!condition_of(node))
-                return Doubt{place_at(node.offset_debug()),
+                return Doubt{place_of(node),
                              fmt::format("the condition {}", trimmed(node.attribute("Condition").value()))};
-        return std::nullopt;
+        return file_of(element).doubt;
     }
 
     void doubt_item(pugi::xml_node item, Doubt const& doubt) {
@@ -140,7 +232,8 @@ private:
     }
 
     void doubt_choice(pugi::xml_node choice) {
-        Doubt const doubt{place_at(choice.offset_debug()), "<Choose>"};
+        warn(choice, "<Choose> is not evaluated; its files and properties are skipped");
+        Doubt const doubt{place_of(choice), "<Choose>"};
         choice.find_node([&](pugi::xml_node node) {
             std::string_view const group = node.parent().name();
             if (group == "PropertyGroup") result_.doubted_properties.emplace(node.name(), doubt);
@@ -149,24 +242,15 @@ private:
         });
     }
 
-    void read_properties(pugi::xml_node root) {
-        auto const file_name = paths::file_name(source_.name);
-        result_.properties = {
-            {"MSBuildProjectName", {std::string(file_name.substr(0, file_name.rfind('.')))}},
-            {"MSBuildProjectDirectory", {"."}},
-            {"Configuration", {"Debug"}},
-            {"Platform", {"AnyCPU"}}};
-        for (auto const group : root.children("PropertyGroup")) {
-            if (!is_included(group)) continue;
-            // Visual Studio's boilerplate has conditions on properties that do not matter here.
-            for (auto const property : group.children()) {
-                if (!condition_of(property).value_or(true)) continue;
-                result_.doubted_properties.erase(property.name());
-                if (auto doubt = doubt_on(property))
-                    result_.doubted_properties.emplace(property.name(), std::move(*doubt));
-                result_.properties[property.name()] = {expand(property.child_value()),
-                                                       place_at(property.offset_debug())};
-            }
+    void read_properties(pugi::xml_node group) {
+        if (!is_included(group)) return;
+        // Visual Studio's boilerplate has conditions on properties that do not matter here.
+        for (auto const property : group.children()) {
+            if (!condition_of(property).value_or(true)) continue;
+            result_.doubted_properties.erase(property.name());
+            if (auto doubt = doubt_on(property))
+                result_.doubted_properties.emplace(property.name(), std::move(*doubt));
+            result_.properties[property.name()] = {expand(property.child_value()), place_of(property)};
         }
     }
 
@@ -176,13 +260,17 @@ private:
         auto const defaults = result_.property("EnableDefaultSqlItems");
         if (is_sdk_style && !(defaults && ascii::equal_without_case(defaults->value, "false")))
             include(items_["Build"], "**/*.sql", "bin/**;obj/**");
-        for (auto const group : root.children("ItemGroup"))
-            if (is_included(group))
+        for (auto const group : deferred_) {
+            enter_file_of(group);
+            if (std::string_view(group.name()) == "Choose")
+                doubt_choice(group);
+            else if (is_included(group))
                 for (auto const item : group.children()) {
                     read_item(item, is_sdk_style);
                     if (auto const doubt = doubt_on(item); doubt && condition_of(item).value_or(true))
                         doubt_item(item, *doubt);
                 }
+        }
         if (is_sdk_style)
             for (auto const* type : {"PreDeploy", "PostDeploy", "None"})
                 for (auto const& path : paths_of(type)) items_["Build"].remove(path);
@@ -209,9 +297,7 @@ private:
             auto const list = ascii::lower(expand(item.attribute(name).value()));
             bool const may_name_sql = list.find(".sql") != std::string::npos || paths::has_wildcard(list);
             bool const is_used = type == "None" ? is_sdk_style && may_name_sql : is_script || may_name_sql;
-            if (is_used && has_lost_characters(list))
-                fault_ = {source_.name,
-                          fmt::format("line {}: {}", place_at(item.offset_debug()).line, not_utf_8)};
+            if (is_used && has_lost_characters(list)) fault_ = files_.lost_character_error(place_of(item));
         }
         include(items_[type], item.attribute("Include").value(), item.attribute("Exclude").value());
         for (auto const& path : files_in(item.attribute("Remove").value())) items_[type].remove(path);
@@ -260,24 +346,13 @@ private:
         return result;
     }
 
-    void report_unevaluated(pugi::xml_node root) {
-        for (auto const node : root.children("Choose")) {
-            warn(node, "<Choose> is not evaluated; its files and properties are skipped");
-            doubt_choice(node);
-        }
-        for (auto const node : root.children("Import")) {
-            std::string_view const path = node.attribute("Project").value();
-            if (node.attribute("Sdk").empty() && !paths::file_name(path).starts_with("Microsoft."))
-                warn(node,
-                     fmt::format("the import of {} is not evaluated; its files and properties are skipped",
-                                 path));
-        }
-    }
-
     Source const& source_;
     FileSet const& files_;
-    std::vector<std::ptrdiff_t> line_starts_;
-    std::map<std::string, Items> items_;  // by item type
+    std::deque<BuildFile> build_files_;
+    std::map<pugi::xml_node, BuildFile const*> by_root_;
+    std::set<std::string> seen_;
+    std::vector<pugi::xml_node> deferred_;  // for the second pass
+    std::map<std::string, Items> items_;    // by item type
     ProjectFile result_;
     std::optional<Error> fault_;
 };

@@ -1,4 +1,5 @@
-// The part of MSBuild that database projects use: properties, items, wildcards and simple conditions.
+// The part of MSBuild that database projects use: properties, items, imports, wildcards and simple
+// conditions.
 #pragma once
 
 #include <map>
@@ -24,6 +25,8 @@ struct ProjectFile {
     std::vector<std::string> unbuilt = {};
     /// Referenced projects whose objects go into the same database.
     std::vector<std::string> parts = {};
+    /// The files that were read for `<Import>`.
+    std::vector<std::string> imports = {};
     std::vector<Reported> reported = {};
     /// The properties and files that `<Choose>` or a condition that is not evaluated may set or include.
     std::map<std::string, Doubt, LessWithoutCase> doubted_properties = {};

@@ -50,6 +50,7 @@ private:
             server_.create_database(database_);
             server_.facts(database_).place = {project_.file};
         }
+        if (start_.precedes_export) server_.add_attempt({Aspect::database, Action::adds, database_});
         auto const& option = project_.broker_option;
         if (option)
             for (auto& complaint : server_.change_broker(database_, option->value))

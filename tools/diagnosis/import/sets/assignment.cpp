@@ -24,11 +24,6 @@ ServerIdentity reported_identity(ServerRows const& rows) {
     return identity;
 }
 
-Error needs_instance_option(std::string const& file, std::string_view problem,
-                            OptionNames const& option_names) {
-    return {known_as(file), fmt::format("{}; name its server with {}", problem, option_names.instance)};
-}
-
 // The rows of one server in one file, and where they go.
 struct ExportPart {
     InputGroup const& group;
@@ -43,7 +38,7 @@ public:
                    OptionNames const& option_names, std::vector<Reported>& reported)
         : groups_(groups), binding_(binding), option_names_(option_names), reported_(reported) {}
 
-    Expected<ServerAssignment> assign() {
+    tl::expected<ServerAssignment, ImportError> assign() {
         for (auto& group : groups_) collect(group);
         for (auto const& part : parts_)
             if (!part.server.empty() && !part.rows.name().empty()) add_to_named_server(part);
@@ -64,8 +59,12 @@ public:
     }
 
 private:
-    void fail(Error error) {
+    void fail(ImportError error) {
         if (!fault_) fault_ = std::move(error);
+    }
+
+    void ask(std::string const& file, std::string reason) {
+        fail(server_refusal({{file}, result_.candidates, std::move(reason)}, option_names_));
     }
 
     void collect(InputGroup& group) {
@@ -113,10 +112,10 @@ private:
                 input.servers[i].clear();
         auto const& file = input.source->name;
         if (std::count(input.servers.begin(), input.servers.end(), server) != 1)
-            fail({known_as(file),
-                  fmt::format(
-                      "the file has rows from {} servers, and '{}' does not select one; give it without {}",
-                      read.servers.size(), server, option_names_.instance)});
+            fail({{known_as(file),
+                   fmt::format(
+                       "the file has rows from {} servers, and '{}' does not select one; give it without {}",
+                       read.servers.size(), server, option_names_.instance)}});
         reported_.push_back({{file},
                              Severity::warning,
                              fmt::format("only the rows from '{}' are read, although the file has {} servers",
@@ -131,11 +130,8 @@ private:
         auto earlier = reported_identity(first.rows);
         earlier.broker_port.reset();
         if (is_comparable && !identity.matches(earlier))
-            fail(needs_instance_option(
-                part.file,
-                fmt::format("this export is from {}, but {} under the same name is from {}", part.rows.name(),
-                            first.file, first.rows.name()),
-                option_names_));
+            ask(part.file, fmt::format("this export is from {}, but {} under the same name is from {}",
+                                       part.rows.name(), first.file, first.rows.name()));
         if (part.group.is_live) refuse_second_name(part);
         names_.add(identity, part.server);
         auto given = ServerIdentity::parse(part.server);
@@ -150,7 +146,8 @@ private:
         for (auto const& database : part.rows.databases)
             if (database.service_broker_guid) fingerprint += database.service_broker_guid->text();
         if (auto const [first, is_new] = live_servers_.emplace(fingerprint, part.server); !is_new)
-            fail({part.file, fmt::format("this is the same server as {}; give it only once", first->second)});
+            fail({{part.file,
+                   fmt::format("this is the same server as {}; give it only once", first->second)}});
     }
 
     void add_candidate(std::string const& server) {
@@ -210,14 +207,13 @@ private:
     void find_server(ExportPart const& part) {
         auto const identity = reported_identity(part.rows);
         auto servers = names_.find(identity);
-        if (servers.size() > 1) return fail(ambiguous_server({part.file}, servers, option_names_));
+        if (servers.size() > 1)
+            return fail(server_refusal(ambiguous_server({part.file}, servers), option_names_));
         if (!servers.empty() && !joins(part, servers.front())) servers.clear();
         part.server = servers.empty() ? part.rows.name() : servers.front();
         if (servers.empty() && (candidates_.contains(part.server) || named_.contains(part.server)))
-            fail(needs_instance_option(
-                part.file,
-                fmt::format("this export is from another instance on {} and does not say which", part.server),
-                option_names_));
+            ask(part.file, fmt::format("this export is from another instance on {} and does not say which",
+                                       part.server));
         if (servers.empty()) names_.add(identity, part.server);
         add_candidate(part.server);
     }
@@ -266,11 +262,8 @@ private:
         if (earlier == nullptr) return;
         for (auto const* one : {&part, earlier})
             if (one->group.server.empty() && one->rows.name().empty())
-                fail(needs_instance_option(
-                    one->file,
-                    fmt::format("cannot tell whether {} and {} are exports of two servers", earlier->file,
-                                part.file),
-                    option_names_));
+                ask(one->file, fmt::format("cannot tell whether {} and {} are exports of two servers",
+                                           earlier->file, part.file));
         note_changed_identifiers(*earlier, part);
         if (auto warning =
                 outdated_export(part.file, part.rows, earlier->rows.properties.utc_time, earlier->file)) {
@@ -304,13 +297,15 @@ private:
     bool is_divided_ = false;
     bool has_unnamed_json_ = false;  // its server can be `(local)`, which exports then apply to
     ServerAssignment result_;
-    std::optional<Error> fault_;
+    std::optional<ImportError> fault_;
 };
 
 }  // namespace
 
-Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, ServerBinding const& binding,
-                                          OptionNames const& option_names, std::vector<Reported>& reported) {
+tl::expected<ServerAssignment, ImportError> assign_servers(std::vector<InputGroup>& groups,
+                                                           ServerBinding const& binding,
+                                                           OptionNames const& option_names,
+                                                           std::vector<Reported>& reported) {
     return ServerAssigner(groups, binding, option_names, reported).assign();
 }
 
@@ -324,15 +319,19 @@ std::optional<Reported> outdated_export(std::string const& file, ServerRows cons
         fmt::format("this export is skipped, because {} has a newer export of the same server", other_file)};
 }
 
-Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,
-                       OptionNames const& option_names) {
-    auto const servers = shortened(fmt::format("{}", fmt::join(candidates, ", ")));
-    auto error = needs_instance_option(
-        files.front(), "this file could belong to several servers (" + servers + ")", option_names);
+ServerQuestion ambiguous_server(std::vector<std::string> files, std::vector<std::string> candidates) {
+    auto reason = fmt::format("this file could belong to several servers ({})",
+                              shortened(fmt::format("{}", fmt::join(candidates, ", "))));
+    return {std::move(files), std::move(candidates), std::move(reason)};
+}
+
+ImportError server_refusal(ServerQuestion question, OptionNames const& option_names) {
+    auto const& files = question.files;
+    Error error{known_as(files.front()),
+                fmt::format("{}; name its server with {}", question.reason, option_names.instance)};
     if (files.size() > 1)
-        error.message +=
-            fmt::format(", and do the same for {}", fmt::join(files.begin() + 1, files.end(), ", "));
-    return error;
+        error.message += ", and do the same for " + short_list({files.begin() + 1, files.end()});
+    return {std::move(error), std::move(question)};
 }
 
 }  // namespace ssbroute::formats

@@ -32,15 +32,19 @@ struct ServerAssignment {
 
 /// Sets `InputFile::servers`. A name from the caller wins over the name in an export. If the caller names no
 /// server and the exports name only one, it is imported as `(local)`, like any single server.
-Expected<ServerAssignment> assign_servers(std::vector<InputGroup>& groups, ServerBinding const& binding,
-                                          OptionNames const& option_names, std::vector<Reported>& reported);
+tl::expected<ServerAssignment, ImportError> assign_servers(std::vector<InputGroup>& groups,
+                                                           ServerBinding const& binding,
+                                                           OptionNames const& option_names,
+                                                           std::vector<Reported>& reported);
 
 /// The warning for an export that is older than a complete one of its server, and so must be skipped.
 std::optional<Reported> outdated_export(std::string const& file, ServerRows const& rows,
                                         std::optional<UtcTime> other_time, std::string const& other_file);
 
-/// Refuses files that could describe any of several servers.
-Error ambiguous_server(std::vector<std::string> const& files, std::vector<std::string> const& candidates,
-                       OptionNames const& option_names);
+/// The question about files that could describe any of several servers.
+ServerQuestion ambiguous_server(std::vector<std::string> files, std::vector<std::string> candidates);
+
+/// Refuses the input until the question is answered. Its reason must be about its first file.
+ImportError server_refusal(ServerQuestion question, OptionNames const& option_names);
 
 }  // namespace ssbroute::formats

@@ -85,17 +85,13 @@ public:
     Expected<std::vector<InputFile>> select(std::set<Source const*> const& related) {
         for (auto& input : inputs_) input.is_unrelated = !related.contains(input.source);
         for (auto& input : inputs_)
-            if (is_project_file(input.source->name))
-                if (auto fault = read_once(input, &InputSelector::load))
-                    return tl::unexpected(std::move(*fault));
+            if (is_project_file(input.source->name)) read_once(input, &InputSelector::load);
         skip_members();
         for (auto& input : inputs_)
             if (std::holds_alternative<std::monostate>(input.content))
-                if (auto fault = read_once(input, &InputSelector::parse))
-                    return tl::unexpected(in_source(*input.source, std::move(*fault)));
+                read_once(input, &InputSelector::parse);
         find_included_scripts();
         skip_members();
-        if (auto fault = unreadable_file()) return tl::unexpected(std::move(*fault));
         if (auto fault = require_input()) return tl::unexpected(std::move(*fault));
         report_unpublished();
         return std::move(inputs_);
@@ -103,17 +99,17 @@ public:
 
 private:
     // A file that is skipped in its folder still counts if the user also names it.
-    std::optional<Error> read_once(InputFile& input,
-                                   std::optional<Error> (InputSelector::*read)(InputFile&)) {
+    void read_once(InputFile& input, std::optional<Error> (InputSelector::*read)(InputFile&)) {
         auto identity = identity_of(*input.source);
         if (taken_.contains(identity)) {
             input.content = Skipped{"given more than once"};
             has_duplicate_ = true;
-            return std::nullopt;
+            return;
         }
-        auto fault = (this->*read)(input);
-        if (!std::holds_alternative<Skipped>(input.content)) taken_.insert(std::move(identity));
-        return fault;
+        if (auto error = (this->*read)(input)) input.errors.push_back(std::move(*error));
+        if (!input.errors.empty()) input.content = Skipped{"unreadable", "", Skipped::Kind::unreadable};
+        if (!input.errors.empty() || !std::holds_alternative<Skipped>(input.content))
+            taken_.insert(std::move(identity));
     }
 
     std::optional<Error> load(InputFile& input) {
@@ -124,7 +120,7 @@ private:
         }
         auto const folder = paths::beside(source.name, "");
         auto project = load_project(source, files_, initial_variables(options_));
-        if (project && project->unreadable_file) return with_exclusion_advice(*project->unreadable_file);
+        if (project) input.errors = project->unreadable_files;
         if (project && project->members.empty()) {
             if (source.folder.empty())
                 return Error{source.name, "found no scripts in this project; give its whole folder"};
@@ -211,7 +207,7 @@ private:
         if (recognized) return accept(input, std::move(*recognized));
         if (recognized.error().kind != Unrecognized::Kind::empty || !has_script_extension(source.name) ||
             inputs_.size() == 1)
-            return Error{recognized.error().where, recognized.error().message};
+            return in_source(source, {recognized.error().where, recognized.error().message});
         input.content = Skipped{"empty"};
         return std::nullopt;
     }
@@ -242,25 +238,14 @@ private:
         if (!database) database = options_.database;
         auto const& read =
             input.content.emplace<Export>(read_export(name, tables, database, options_.option_names));
-        return unreadable_row(read.reported, options_.strictness, options_.option_names);
-    }
-
-    [[nodiscard]] Error with_exclusion_advice(Error error) const {
-        error.message += fmt::format(" (if it does not matter, {})", options_.option_names.exclusion);
-        return error;
-    }
-
-    [[nodiscard]] std::optional<Error> unreadable_file() const {
-        for (auto const& input : inputs_)
-            if (auto const* skipped = std::get_if<Skipped>(&input.content);
-                skipped != nullptr && skipped->kind == Skipped::Kind::unreadable)
-                return with_exclusion_advice({input.source->name, skipped->reason});
-        return std::nullopt;
+        auto error = unreadable_row(read.reported, options_.strictness, options_.option_names);
+        return error ? std::optional(in_source(*input.source, std::move(*error))) : std::nullopt;
     }
 
     [[nodiscard]] std::optional<Error> require_input() const {
         bool const is_all_skipped = std::all_of(inputs_.begin(), inputs_.end(), [](InputFile const& input) {
-            return std::holds_alternative<Skipped>(input.content);
+            auto const* skipped = std::get_if<Skipped>(&input.content);
+            return skipped != nullptr && skipped->kind != Skipped::Kind::unreadable;
         });
         if (!is_all_skipped || has_duplicate_) return std::nullopt;
         for (auto const& input : inputs_) {

@@ -31,6 +31,8 @@ struct InputFile {
     bool is_fix = false;
     /// Its place in the reading order before `move_fixes_last`, which sets it if files can move.
     std::size_t original_position = 0;
+    /// Why it, or each of a project's files, cannot be parsed. It is then skipped as unreadable.
+    std::vector<Error> errors = {};
 };
 
 /// The files that were given for one server, or for none.

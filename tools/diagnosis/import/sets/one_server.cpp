@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <set>
 #include <string>
 #include <utility>
@@ -70,8 +69,8 @@ std::optional<std::pair<Source const*, Source const*>> two_endpoints(InputGroup 
 
 }  // namespace
 
-std::optional<Error> check_one_server(InputGroup const& group, FileSet const& files,
-                                      ImportOptions const& options, std::vector<Reported>& reported) {
+std::optional<ImportError> check_one_server(InputGroup const& group, FileSet const& files,
+                                            ImportOptions const& options, std::vector<Reported>& reported) {
     if (!group.server.empty() || group.inputs.size() < 2) return std::nullopt;
     auto const scripts = two_endpoints(group, files, options);
     if (!scripts) return std::nullopt;
@@ -79,17 +78,24 @@ std::optional<Error> check_one_server(InputGroup const& group, FileSet const& fi
     auto const own = own_folder(first->name, second->name);
     auto const parent = own.substr(0, own.find_last_of("/\\") + 1);
     std::set<std::string> parts;
-    for (auto const& input : group.inputs)
-        if (!input.is_unrelated && (std::holds_alternative<ScriptText>(input.content) ||
-                                    std::holds_alternative<Project>(input.content)))
-            parts.insert(own_folder(input.source->name, parent));
+    ServerQuestion question{
+        .reason =
+            fmt::format("{} and {} each create a Service Broker endpoint, so they may be for two servers",
+                        first->name, second->name)};
+    for (auto const& input : group.inputs) {
+        if (input.is_unrelated || (!std::holds_alternative<ScriptText>(input.content) &&
+                                   !std::holds_alternative<Project>(input.content)))
+            continue;
+        parts.insert(own_folder(input.source->name, parent));
+        question.files.push_back(input.source->name);
+    }
     auto message = fmt::format(
-        "{} and {} each create a Service Broker endpoint, so they may be for two servers; name the "
-        "servers of {} with {}, as their routes do (if they are for one server, give all files the same "
-        "name)",
-        first->name, second->name, fmt::join(parts, parts.size() == 2 ? " and " : ", "),
-        options.option_names.instance);
-    if (options.strictness != Strictness::lenient) return Error{second->folder, std::move(message)};
+        "{}; name the servers with {}, as their routes do (if they are for one server, give all files the "
+        "same "
+        "name), for {}",
+        question.reason, options.option_names.instance, short_list({parts.begin(), parts.end()}));
+    if (options.strictness != Strictness::lenient)
+        return ImportError{{second->folder, std::move(message)}, std::move(question)};
     reported.push_back({.place = {second->name},
                         .severity = Severity::warning,
                         .message = std::move(message),

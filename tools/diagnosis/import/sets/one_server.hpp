@@ -10,7 +10,7 @@ namespace ssbroute::formats {
 
 /// A server has one Service Broker endpoint, so two scripts or projects that each create one may be for two
 /// servers. This is an Error, or a warning if lenient.
-std::optional<Error> check_one_server(InputGroup const& group, FileSet const& files,
-                                      ImportOptions const& options, std::vector<Reported>& reported);
+std::optional<ImportError> check_one_server(InputGroup const& group, FileSet const& files,
+                                            ImportOptions const& options, std::vector<Reported>& reported);
 
 }  // namespace ssbroute::formats

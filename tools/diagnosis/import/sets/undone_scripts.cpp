@@ -36,8 +36,8 @@ std::string reordering_advice(UndoneScripts::File const& script, UndoneScripts::
 
 }  // namespace
 
-void UndoneScripts::add_script(File const& script, Server& server) {
-    for (auto& change : server.take_attempts()) {
+void UndoneScripts::add_script(File const& script, Changes attempts, Server const& server) {
+    for (auto& change : attempts) {
         // A new object stays in the unnamed database. Any other change there may be meant for an exported
         // one.
         if (change.database == unnamed_database && change.action != Action::adds) change.database.clear();

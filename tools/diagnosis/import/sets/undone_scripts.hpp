@@ -26,7 +26,7 @@ public:
     };
 
     /// Takes the changes that the script has just attempted on the server.
-    void add_script(File const& script, Server& server);
+    void add_script(File const& script, Changes attempts, Server const& server);
     /// Calls `apply_rows`, and records the scripts whose changes do not survive it.
     std::vector<Reported> apply_export(File const& file, ServerRows& rows, Server& server);
     /// One warning for each such script. It names the last of the exports, which the script has to follow.

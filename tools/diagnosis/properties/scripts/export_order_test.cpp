@@ -100,7 +100,7 @@ TEST(ExportOrder, ASavedImportReplacesNoneOfItsOwnMessages) {
     untimed.views["server_properties"][0].erase("utc_time");
     std::vector<Source> const files = {shop_at(9).complete().waiting(500, 8), shop_at(14).endpoint("STARTED"),
                                        untimed};
-    EXPECT_THAT(waiting_in({saved(files)}), ElementsAre("500 for 1 h", "7 for 2 h"));
+    EXPECT_THAT(waiting_in({saved(files)}), ElementsAre("493 for 1 h", "7 for 2 h"));
 }
 
 TEST(ExportOrder, NewerQueueRowsReplaceOnlyThoseOfTheirDatabase) {

@@ -63,5 +63,55 @@ TEST(ProjectCondition, ThatIsNotEvaluatedPutsOnlyABrokerFileInDoubt) {
     }
 }
 
+std::string const disabled =
+    "<PropertyGroup><ServiceBrokerOption>DisableBroker</ServiceBrokerOption></PropertyGroup>";
+
+// The project with the file `build/site.props`, which has the elements `imported`.
+std::string verdict_with_import(std::string const& elements, std::string const& imported,
+                                std::string const& more = "") {
+    auto files = project(elements, more);
+    files.push_back({"build/site.props", "<Project>" + imported + "</Project>"});
+    for (auto& file : files) file = {.name = "shop/" + file.name, .text = file.text, .folder = "shop"};
+    return verdicts_of(files);
+}
+
+std::string const site = R"(<Import Project="build\site.props" />)";
+
+TEST(ProjectImport, IsReadInItsPlace) {
+    EXPECT_EQ(verdict_with_import(enabled + site, disabled), "-");
+    EXPECT_EQ(verdict_with_import(site + enabled, disabled), "+");
+    EXPECT_EQ(verdict_with_import("<ImportGroup>" + site + "</ImportGroup>", enabled), "+");
+    EXPECT_EQ(verdict_with_import(enabled + site, post_deployment(), drop_route), "-");
+    EXPECT_EQ(verdict_with_import(
+                  site, R"(<Import Project="site.props" /><Import Project="..\Shop.sqlproj" />)" + enabled),
+              "+");
+    EXPECT_EQ(verdict_with_import(
+                  enabled + site,
+                  R"(<ItemGroup><PostDeploy Include="$(MSBuildThisFileDirectory)..\more.sql" /></ItemGroup>)",
+                  drop_route),
+              "-");
+}
+
+TEST(ProjectImport, FollowsItsCondition) {
+    auto const verdict = [](std::string const& condition) {
+        return verdict_with_import(
+            enabled + R"(<Import Project="build/site.props" Condition=")" + condition + "\" />", disabled);
+    };
+    EXPECT_EQ(verdict("Exists('build/site.props')"), "-");
+    EXPECT_EQ(verdict("'a' == 'b'"), "+");
+    EXPECT_EQ(verdict("Exists('other')"), "?");
+}
+
+TEST(ProjectImport, ThatIsMissingPutsTheDatabaseInDoubt) {
+    EXPECT_EQ(verdicts_of(project(enabled + site)), "?");
+    EXPECT_EQ(verdicts_of(project(enabled + R"x(<Import Project="a.props" Condition="!Exists('b')" />)x")),
+              "?");
+    for (auto const* element : {R"x(<Import Project="a.props" Condition="Exists('a.props')" />)x",
+                                R"(<Import Project="Sdk.props" Sdk="x" />)",
+                                R"x(<Import Project="$(Tools)\Microsoft.Sql.targets" />)x",
+                                R"x(<Import Project="$(MSBuildExtensionsPath32)\a.targets" />)x"})
+        EXPECT_EQ(verdicts_of(project(enabled + element)), "+") << element;
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::projects

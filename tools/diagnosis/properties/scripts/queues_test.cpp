@@ -22,8 +22,8 @@ Grid queue_of(Grid rows) {
     return rows;
 }
 
-Source queue_file(std::string const& name, std::string const& sent) {
-    return {name, table_text(queue_of({{"store", "Store", "Depot", "Till", "", sent}}), Layout::csv)};
+Source queue_file(std::string const& name, std::string const& sent, std::string const& service = "Depot") {
+    return {name, table_text(queue_of({{"store", "Store", service, "Till", "", sent}}), Layout::csv)};
 }
 
 // The verdicts of `where`, then the findings of `lint`.
@@ -77,7 +77,7 @@ TEST(Queues, UseTheClockOfAnExportUnlessTheyAreLater) {
     std::vector<Source> const files = {{"s.sql", working_setup},
                                        queue_file("new.csv", "2025-12-31T23:00:00"),
                                        clock,
-                                       queue_file("old.csv", "2025-12-31T07:59:50")};
+                                       queue_file("old.csv", "2025-12-31T07:59:50", "Stock")};
     std::vector<Source> const saved = {{"saved.json", formats::write_import(import_of(files)).dump()}};
     for (auto const& sources : {files, saved}) {
         auto const found = diagnosis_of(sources);
