@@ -70,15 +70,19 @@ std::string connect_argument(std::string_view server) {
     return needs_quotes ? fmt::format("\"{}\"", server) : std::string(server);
 }
 
-// The two names differ after a computer is renamed, and @@SERVERNAME can be NULL.
-std::string compare_server_name(std::span<std::string const> names, std::string_view comparison,
-                                std::string_view conjunction) {
+std::string server_name_list(std::span<std::string const> names) {
     std::vector<std::string> expressions;
     for (auto const& name : names) expressions.push_back(fmt::format("UPPER({})", safe_string(name)));
+    return fmt::format("{}", fmt::join(expressions, ", "));
+}
+
+// The two names differ after a computer is renamed, and @@SERVERNAME can be NULL.
+std::string compare_server_name(std::string_view list, std::string_view comparison,
+                                std::string_view conjunction) {
     return fmt::format(
         "UPPER(ISNULL(@@SERVERNAME, N'')) {0} ({1})\n"
         "        {2} UPPER(CONVERT(nvarchar(128), SERVERPROPERTY('ServerName'))) {0} ({1})",
-        comparison, fmt::format("{}", fmt::join(expressions, ", ")), conjunction);
+        comparison, list, conjunction);
 }
 
 }  // namespace
@@ -155,11 +159,15 @@ void Script::stop_if(std::string_view condition, std::string_view message) {
 }
 
 void Script::stop_unless_on(std::span<std::string const> names, std::string_view message) {
-    stop_if(compare_server_name(names, "NOT IN", "AND"), message);
+    stop_if(compare_server_name(server_name_list(names), "NOT IN", "AND"), message);
 }
 
-void Script::stop_if_on(std::span<std::string const> names, std::string_view message) {
-    if (!names.empty()) stop_if(compare_server_name(names, "IN", "OR"), message);
+void Script::set_server_list(std::string_view variable, std::span<std::string const> names) {
+    set_variable(variable, server_name_list(names));
+}
+
+void Script::stop_if_on(std::string_view variable, std::string_view message) {
+    stop_if(compare_server_name(fmt::format("$({})", variable), "IN", "OR"), message);
 }
 
 void Script::resume() {

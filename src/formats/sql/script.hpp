@@ -42,8 +42,10 @@ public:
     void stop_if(std::string_view condition, std::string_view message);
     /// Stops unless the server has one of these names, of which there must be at least one.
     void stop_unless_on(std::span<std::string const> names, std::string_view message);
-    /// Stops if the server has one of these names.
-    void stop_if_on(std::span<std::string const> names, std::string_view message);
+    /// Stores server names in a SQLCMD variable. There must be at least one.
+    void set_server_list(std::string_view variable, std::span<std::string const> names);
+    /// Stops if the server has one of the names in that variable.
+    void stop_if_on(std::string_view variable, std::string_view message);
     /// A batch that undoes the stop of an earlier run in the same session.
     void resume();
     void end_batch();

@@ -57,12 +57,13 @@ Expected<std::string> import_sql(Input const& input, std::string_view options) {
 Expected<std::string> emit_sql(Input const& input, std::string_view options) {
     auto const value = parse_options(options);
     if (!value) return tl::unexpected(value.error());
-    ObjectReader reader(*value, {"now", "database", "variables", "lenient", "database_for"});
+    ObjectReader reader(*value, {"now", "database", "variables", "lenient", "database_for", "keep_hosts"});
     auto const reading = read_import_options(reader);
+    formats::RouteHosts const hosts{.keeps_others = reader.flag("keep_hosts", false)};
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
     return import_input(input, reading).map([&](formats::Import const& import) {
-        auto const script = formats::write_tsql(import.instances, reading.now);
+        auto const script = formats::write_tsql(import.instances, reading.now, hosts);
         return formats::to_line(OrderedJson{{"text", script.text}, {"left_out", script.left_out}});
     });
 }

@@ -52,7 +52,7 @@ extern "C" int LLVMFuzzerTestOneInput(std::uint8_t const* data, std::size_t size
     fuzzing::expect(again.has_value(), "what was printed to be read");
     fuzzing::expect(formats::to_line(formats::write_import(*again)) == printed, "the same import again");
 
-    auto const script = formats::write_tsql(import->instances, noon());
+    auto const script = formats::write_tsql(import->instances, noon(), {.keeps_others = true});
     if (!script.left_out.empty()) return 0;
     // Exports may hold what CREATE ROUTE would refuse.
     formats::ImportOptions options{.now = noon(), .strictness = formats::Strictness::lenient};

@@ -1,6 +1,7 @@
 #include "diagnosis/import/emit_tsql.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <fmt/format.h>
 #include <optional>
 #include <set>
@@ -51,14 +52,57 @@ std::span<Address const> given_addresses(ImportedInstance const& one) {
     return is_port_assumed ? std::span<Address const>() : one.instance.addresses();
 }
 
+constexpr std::string_view source_list = "SourceServers";
+
+// The offset and length of the host. An address that the server would reject can have one too.
+std::pair<std::size_t, std::size_t> host_range(std::string_view address) {
+    constexpr std::string_view scheme_end = "://";
+    auto const scheme = address.find(scheme_end);
+    auto const begin = scheme == std::string_view::npos ? 0 : scheme + scheme_end.size();
+    auto const rest = address.substr(begin, address.find('/', begin) - begin);
+    auto const port = rest.rfind(':');
+    return {begin, port == std::string_view::npos || rest.ends_with(']') ? rest.size() : port};
+}
+
+class HostReplacer {
+public:
+    explicit HostReplacer(RouteHosts hosts) : hosts_(std::move(hosts)) {}
+
+    Route replace(Route route) {
+        route.address = replace(route.address);
+        if (route.mirror_address) route.mirror_address = replace(*route.mirror_address);
+        return route;
+    }
+
+    // A sentence for each host that got a name that does not resolve.
+    [[nodiscard]] std::vector<std::string> const& remarks() const { return remarks_; }
+
+private:
+    Address replace(Address const& address) {
+        auto text = address.text();
+        auto const [begin, length] = host_range(text);
+        auto const host = text.substr(begin, length);
+        if (!address.is_network() || (hosts_.keeps_others && !hosts_.replacements.contains(host)))
+            return address;
+        auto const [entry, is_new] =
+            hosts_.replacements.try_emplace(host, fmt::format("host{}.invalid", remarks_.size() + 1));
+        if (is_new)
+            remarks_.push_back(fmt::format("the route host {} is replaced with {}", host, entry->second));
+        return Address(text.replace(begin, length, entry->second));
+    }
+
+    RouteHosts hosts_;
+    std::vector<std::string> remarks_;
+};
+
 class InstanceWriter {
 public:
-    InstanceWriter(ImportedInstance const& source, std::string_view target_variable,
-                   std::span<std::string const> source_names, UtcTime now, sql::Script& script,
-                   std::vector<std::string>& left_out)
+    InstanceWriter(ImportedInstance const& source, std::string_view target_variable, bool has_source_list,
+                   HostReplacer& hosts, UtcTime now, sql::Script& script, std::vector<std::string>& left_out)
         : source_(source),
           target_variable_(target_variable),
-          source_names_(source_names),
+          has_source_list_(has_source_list),
+          hosts_(hosts),
           now_(now),
           script_(script),
           left_out_(left_out) {
@@ -77,8 +121,9 @@ private:
         check_name();
     }
     void check_name() {
-        script_.stop_if_on(source_names_,
-                           "This is a source server. Nothing was changed here. Name a test server.");
+        if (has_source_list_)
+            script_.stop_if_on(source_list,
+                               "This is a source server. Nothing was changed here. Name a test server.");
     }
     void leave_out(std::string text) {
         script_.comment("Not reproduced: " + text);
@@ -97,7 +142,8 @@ private:
 
     ImportedInstance const& source_;
     std::string_view target_variable_;
-    std::span<std::string const> source_names_;
+    bool has_source_list_;
+    HostReplacer& hosts_;
     UtcTime now_;
     sql::Script& script_;
     std::vector<std::string>& left_out_;
@@ -231,7 +277,7 @@ void InstanceWriter::write_routes(Database const& database) {
         routes.erase(routes.begin());
     else
         script_.add("DROP ROUTE AutoCreatedLocal;");
-    for (auto const* route : routes) write_route({database.name, *route});
+    for (auto const* route : routes) write_route({database.name, hosts_.replace(*route)});
 }
 
 void InstanceWriter::write_route(sql::CreateRoute const& change) {
@@ -284,7 +330,8 @@ std::vector<std::string> target_variables(std::vector<ImportedInstance> const& i
     return variables;
 }
 
-void write_instructions(sql::Script& script, std::span<std::string const> variables, UtcTime now) {
+void write_instructions(sql::Script& script, std::span<std::string const> variables, RouteHosts const& hosts,
+                        UtcTime now) {
     if (variables.empty()) {
         script.comment("Name the test server: sqlcmd -S TESTSERVER -i FILE");
     } else {
@@ -296,31 +343,39 @@ void write_instructions(sql::Script& script, std::span<std::string const> variab
                                variables.empty() ? "" : " and set these variables with :setvar"));
     script.comment("The script stops if it recognizes a source server, and at the first batch that fails.");
     script.comment(
-        "Caution: routes keep their addresses, so a copy can send messages to the original servers.");
+        hosts.keeps_others
+            ? "Caution: routes keep their hosts, so a copy can send messages to the original servers."
+            : "Routes lead to hosts that do not resolve. To use test servers, run ssbroute with --route-host "
+              "OLD=NEW.");
     script.comment("Queues and contracts are placeholders, and security settings are not copied.");
     script.comment(fmt::format("LIFETIME counts from {}.", now.text()));
 }
 
 }  // namespace
 
-TsqlScript write_tsql(std::vector<ImportedInstance> const& instances, UtcTime now, sql::Login const& login) {
+TsqlScript write_tsql(std::vector<ImportedInstance> const& instances, UtcTime now, RouteHosts const& hosts,
+                      sql::Login const& login) {
     auto variables = target_variables(instances);
     sql::Script script("a copy of the routing configuration, for a new test server.");
-    write_instructions(script, variables, now);
+    write_instructions(script, variables, hosts, now);
     script.resume();
     script.require_sqlcmd_mode();
     if (!variables.empty()) script.log_in_as(login);
     auto const source_names = source_server_names(instances);
+    if (!source_names.empty()) script.set_server_list(source_list, source_names);
+    HostReplacer replacer(hosts);
 
     std::vector<std::string> left_out;
     std::vector<InstanceWriter> writers;
     writers.reserve(instances.size());
     for (std::size_t i = 0; i < instances.size(); ++i)
         writers.emplace_back(instances[i], variables.empty() ? std::string_view() : variables[i],
-                             source_names, now, script, left_out);
+                             !source_names.empty(), replacer, now, script, left_out);
     // Every target is checked before the first one is changed.
     for (auto& writer : writers) writer.check_target();
     for (auto& writer : writers) writer.write();
+    for (auto const& remark : replacer.remarks())
+        script.comment("Not reproduced: " + left_out.emplace_back(remark));
     return {script.text(), std::move(left_out), std::move(variables)};
 }
 

@@ -63,7 +63,7 @@ std::vector<ImportedInstance> instance_of(std::vector<Database> databases,
 
 // Writes instances, reads what was written, and expects the same.
 void expect_to_come_back(std::vector<ImportedInstance> const& instances) {
-    auto const script = write_tsql(instances, now);
+    auto const script = write_tsql(instances, now, {.keeps_others = true});
     SCOPED_TRACE(script.text);
     EXPECT_THAT(script.left_out, IsEmpty());
     auto reading = options();
@@ -161,10 +161,53 @@ TEST(WriteTsql, ChecksEveryTargetAgainstEverySourceBeforeTheFirstChange) {
         ":connect tcp:a.example,1500\nCREATE DATABASE Sales\nGO\n"
         ":connect b\\two\nCREATE DATABASE Parts\n");
     auto const text = write_tsql(sources.instances, now).text;
-    EXPECT_THAT(text, HasSubstr(R"x( IN (UPPER(N'a'), UPPER(N'b\two')))x"));
+    EXPECT_THAT(text, HasSubstr(R"x(:setvar SourceServers "UPPER(N'a'), UPPER(N'b\two')")x"));
     EXPECT_THAT(text, Not(testing::ContainsRegex(":connect [^$]")));
-    auto const second_check = text.find("@@SERVERNAME", text.find(":connect $(Target_b_two)"));
+    auto const second_check = text.find(" IN ($(SourceServers))", text.find(":connect $(Target_b_two)"));
     EXPECT_LT(second_check, text.find("CREATE "));
+}
+
+// The addresses in the copy of some routes.
+std::vector<std::string> copied_addresses(RouteHosts const& hosts) {
+    auto const source = instance_of({test::database("msdb").routing_by(
+        {local,
+         test::route("A")
+             .to("S")
+             .with(test::guid_1)
+             .at("TCP://live.example:4022")
+             .mirrored_at("tcp://[::1]:5022/x"),
+         test::route("B").at("TCP://LIVE.example:1"), test::route("C").at("TRANSPORT"),
+         test::route("D").at("TCP://10.0.0.9")})});
+    auto const copy = import_script(write_tsql(source, now, hosts).text);
+    std::vector<std::string> addresses;
+    for (auto const* route : copy.instances.front().instance.database("msdb")->routes.as_given()) {
+        addresses.push_back(route->address.text());
+        if (route->mirror_address) addresses.push_back(route->mirror_address->text());
+    }
+    return addresses;
+}
+
+TEST(WriteTsql, ReplacesEveryRouteHostUnlessAsked) {
+    EXPECT_THAT(copied_addresses({}),
+                testing::ElementsAre("LOCAL", "TCP://host1.invalid:4022", "tcp://host2.invalid:5022/x",
+                                     "TCP://host1.invalid:1", "TRANSPORT", "TCP://host3.invalid"));
+    EXPECT_THAT(copied_addresses({{{"Live.Example", "lab"}}}),
+                testing::ElementsAre("LOCAL", "TCP://lab:4022", "tcp://host1.invalid:5022/x", "TCP://lab:1",
+                                     "TRANSPORT", "TCP://host2.invalid"));
+    EXPECT_THAT(copied_addresses({{{"live.example", "lab"}}, true}),
+                testing::ElementsAre("LOCAL", "TCP://lab:4022", "tcp://[::1]:5022/x", "TCP://lab:1",
+                                     "TRANSPORT", "TCP://10.0.0.9"));
+}
+
+TEST(WriteTsql, GrowsLinearlyWithTheServers) {
+    auto const size_for = [](int servers) {
+        std::vector<ImportedInstance> instances;
+        for (int i = 0; i < servers; ++i)
+            instances.push_back(
+                {"store" + std::to_string(i), instance_of({test::database("msdb")}).front().instance});
+        return write_tsql(instances, now).text.size();
+    };
+    EXPECT_LT(size_for(200), 11 * size_for(20));
 }
 
 TEST(WriteTsql, ChecksTheServerInEveryNewSession) {
@@ -246,7 +289,7 @@ TEST(WriteTsql, SeveralInstancesComeBack) {
 TEST(WriteTsql, ARouteThatTheServerRejectsIsKeptWithAWarning) {
     auto const instances = instance_of({test::database("msdb").routing_by(
         {local, test::route("R").to("X").at("nowhere").mirrored_at("LOCAL")})});
-    auto const script = write_tsql(instances, now);
+    auto const script = write_tsql(instances, now, {.keeps_others = true});
     EXPECT_TRUE(script.left_out.empty());
     EXPECT_THAT(script.text, HasSubstr("-- The next route does not have the documented form (DEFINE-"));
     EXPECT_THAT(script.text, HasSubstr("\nCREATE ROUTE R "));
@@ -295,7 +338,7 @@ TEST(WriteTsql, IsWhatSqlcmdReads) {
                   "CREATE QUEUE ServiceQueue2;\nCREATE SERVICE orders ON QUEUE ServiceQueue2 ([DEFAULT]);\n"
                   "DROP ROUTE AutoCreatedLocal;\n"
                   "CREATE ROUTE R WITH SERVICE_NAME = 'OrderParts', LIFETIME = 86400, ADDRESS = "
-                  "'TCP://a:1';\nGO\n"));
+                  "'TCP://host1.invalid:1';\nGO\n"));
 }
 
 }  // namespace

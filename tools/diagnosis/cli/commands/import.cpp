@@ -10,6 +10,7 @@
 #include "diagnosis/import/emit_tsql.hpp"
 #include "diagnosis/import/exports/queries.hpp"
 #include "diagnosis/import/import.hpp"
+#include "diagnosis/model/host_and_port.hpp"
 #include "io/output/script_file.hpp"
 
 namespace ssbroute::cli {
@@ -45,8 +46,23 @@ void describe_sources(formats::Import const& import) {
     }
 }
 
-void print_tsql(Output& output, formats::Import const& import, UtcTime now, sql::Login const& login) {
-    auto const script = formats::write_tsql(import.instances, now, login);
+Expected<formats::RouteHosts> read_route_hosts(std::vector<std::string> const& pairs, bool keeps_others) {
+    formats::RouteHosts hosts{.keeps_others = keeps_others};
+    for (auto const& text : pairs) {
+        auto const pair = name_and_value("--route-host", text);
+        auto const is_host = [](std::string const& host) {
+            return host.find_first_of("\\,/") == std::string::npos &&
+                   diagnosis::tcp_address(host, 1).is_well_formed();
+        };
+        if (!pair || !is_host(pair->name) || !is_host(pair->value))
+            return tl::unexpected(Error{"--route-host " + text,
+                                        "expected OLD=NEW, two host names without a port or an instance"});
+        hosts.replacements[pair->name] = pair->value;
+    }
+    return hosts;
+}
+
+void print_tsql(Output& output, formats::TsqlScript const& script) {
     for (auto const& remark : script.left_out) complain({"left out of the T-SQL", remark});
     output.write(formats::with_encoding_mark(script.text));
 }
@@ -57,11 +73,21 @@ ImportCommand::ImportCommand(CLI::App& program)
     : command_(
           program.add_subcommand("import", "Convert scripts, exports, projects or live servers to JSON")) {
     options_.add_to(*command_);
+    auto* emit = command_
+                     ->add_option("--emit", emitted_,
+                                  "Print a script that creates copies on test servers (tsql) instead of JSON")
+                     ->type_name("FORM")
+                     ->check(CLI::IsMember({tsql}));
     command_
-        ->add_option("--emit", emitted_,
-                     "Print a script that creates copies on test servers (tsql) instead of JSON")
-        ->type_name("FORM")
-        ->check(CLI::IsMember({tsql}));
+        ->add_option("--route-host", route_hosts_,
+                     "In the copies' routes, replace the host OLD with NEW (repeatable)")
+        ->type_name("OLD=NEW")
+        ->take_all()
+        ->expected(1)
+        ->needs(emit);
+    command_
+        ->add_flag("--keep-hosts", keeps_hosts_, "Let the copies' other routes lead to their original hosts")
+        ->needs(emit);
     command_->add_flag("--queries", queries_, "Print the read-only query that exports a server");
 }
 
@@ -73,15 +99,17 @@ ExitStatus ImportCommand::run() const {
     }
     auto const reading = options_.reading();
     if (!reading) return complain(reading.error());
+    auto const hosts = read_route_hosts(route_hosts_, keeps_hosts_);
+    if (!hosts) return complain(hosts.error());
     auto const sources = options_.sources();
     if (!sources) return complain(sources.error());
-    auto const import = formats::import(*sources, *reading);
+    auto const import = import_sources(*sources, *reading);
     if (!import) return complain(import.error());
 
     describe_sources(*import);
     tell(import->reported);
     if (emitted_ == tsql)
-        print_tsql(output, *import, reading->now, options_.live.user);
+        print_tsql(output, formats::write_tsql(import->instances, reading->now, *hosts, options_.live.user));
     else
         print(output, *import);
     return output.finish();

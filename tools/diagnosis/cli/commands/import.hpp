@@ -3,6 +3,7 @@
 
 #include <CLI/CLI.hpp>
 #include <string>
+#include <vector>
 
 #include "cli/exit_status.hpp"
 #include "diagnosis/cli/options/import_options.hpp"
@@ -19,7 +20,9 @@ public:
 private:
     CLI::App* command_;
     ImportOptions options_;
-    std::string emitted_;  // empty: the import itself
+    std::string emitted_;                   // empty: the import itself
+    std::vector<std::string> route_hosts_;  // OLD=NEW
+    bool keeps_hosts_ = false;
     bool queries_ = false;
 };
 

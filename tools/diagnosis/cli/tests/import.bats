@@ -183,13 +183,23 @@ CSV
     imported routes.sql
     local first
     first=$(json "[i['instance'] for i in d['instances']]")
-    imported --emit tsql routes.sql
+    imported --emit tsql --keep-hosts routes.sql
     contains "CREATE DATABASE Sales;" "USE Sales;" \
         "CREATE ROUTE OrderPartsRoute WITH SERVICE_NAME = 'OrderParts', LIFETIME = 86400, ADDRESS = 'TCP://host2.example:4022';"
     echo "$output" >emitted.sql
     imported emitted.sql
     [ "${#stderr_lines[@]}" -eq 1 ]
     [ "$(json "[i['instance'] for i in d['instances']]")" = "$first" ]
+}
+
+@test "--emit tsql replaces the hosts of routes" {
+    routes_sql
+    imported --emit tsql routes.sql
+    contains "ADDRESS = 'TCP://host1.invalid:4022'"
+    [[ $stderr == *"host2.example is replaced with host1.invalid"* ]]
+    imported --emit tsql --route-host host2.example=lab routes.sql
+    contains "ADDRESS = 'TCP://lab:4022'"
+    refused '--route-host a=lab\two: expected OLD=NEW' ssbroute import --emit tsql --route-host 'a=lab\two' routes.sql
 }
 
 @test "--emit tsql marks a script with non-ASCII names as UTF-8" {
