@@ -41,8 +41,9 @@ delivery::History steps_before_failure(Response const& response, WrongStep wrong
 
 class TimelineShrinker {
 public:
-    TimelineShrinker(CaseReport const& original, RunOptions const& options, Stop const& stop)
-        : original_(original), options_(options), stop_(stop) {
+    TimelineShrinker(CaseReport const& original, RunOptions const& options, Stop const& stop,
+                     std::function<void(Progress const&)> const& watch)
+        : original_(original), options_(options), stop_(stop), watch_(watch) {
         use_new_process();
     }
 
@@ -56,6 +57,7 @@ public:
 
     // Nothing, unless the timeline fails in the same way as the original case.
     std::optional<FailingTimeline> ask(FuzzedTimeline timeline) {
+        watch_({++asked_, 0, 0});
         auto const answer = process_->ask(timeline.question());
         if (answer && !*answer) return std::nullopt;  // stopped
         auto const response = answer.map([](std::optional<Response> const& given) { return *given; });
@@ -99,6 +101,8 @@ private:
     CaseReport const& original_;
     RunOptions const& options_;
     Stop const& stop_;
+    std::function<void(Progress const&)> const& watch_;
+    std::size_t asked_ = 0;
     std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::now() + time_for_shrinking;
     std::unique_ptr<Implementation> process_;
 };
@@ -140,7 +144,8 @@ void remove_empty_members(formats::OrderedJson& value) {
 }  // namespace
 
 std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOptions const& options,
-                                                 Stop const& stop) {
+                                                 Stop const& stop,
+                                                 std::function<void(Progress const&)> const& watch) {
     namespace rows = generation::rows;
     CaseReport const* original = nullptr;
     rows::Row row;
@@ -162,7 +167,7 @@ std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOption
     auto const of_row = [&](rows::Row const& one) {
         return FuzzedTimeline::of_row(0, {one}, report.implementation.parameters, options.timing);
     };
-    TimelineShrinker shrinker(*original, options, stop);
+    TimelineShrinker shrinker(*original, options, stop, watch);
     // One bug can break several rules, but a simpler row with another rule could also be a known failure.
     if (!options.known.empty()) shrinker.rule = original->violated_rule;
     auto failure = shrinker.ask(of_row(row));

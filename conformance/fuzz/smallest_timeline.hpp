@@ -1,6 +1,7 @@
 // Reduces a failing derived timeline for the first screen of `conform`.
 #pragma once
 
+#include <functional>
 #include <optional>
 
 #include "conformance/results/report.hpp"
@@ -13,6 +14,7 @@ namespace ssbroute::conformance {
 ///
 /// Returns nullopt if no derived timeline fails, or if the failure does not recur in a new process.
 std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOptions const& options,
-                                                 Stop const& stop);
+                                                 Stop const& stop,
+                                                 std::function<void(Progress const&)> const& watch);
 
 }  // namespace ssbroute::conformance

@@ -49,18 +49,18 @@ RowNetwork::RowNetwork(Row const& row) : row_(row) {
         if (replicas == Replicas::single && !moves(row.fault) && !moves(row.second)) return std::vector{host};
         return std::vector{host, host + "2"};
     };
-    std::string const far = row.is_local() ? "a" : "b";
+    std::string const target_host = row.is_local() ? "a" : "b";
     // The decoy comes first, so that a broker that ignores the identifier finds it first.
-    if (row.routes == Routes::by_identifier) decoy_ = add_party("Stock", {"Decoy", 6, {far}});
+    if (row.routes == Routes::by_identifier) decoy_ = add_party("Stock", {"Decoy", 6, {target_host}});
     neighbor_initiator = add_party("People", {"Staff", 3, {"a"}});
     initiator = add_party("Orders", {"Shop", 1, hosts_of("a", row.initiator, true), row.initiator});
     if (row.path == Path::one_database) {
         target = {"Stock", initiator.site};
         services_.emplace(target.site, target.service);
     } else {
-        target = add_party("Stock", {"Store", 2, hosts_of(far, row.target, false), row.target});
+        target = add_party("Stock", {"Store", 2, hosts_of(target_host, row.target, false), row.target});
     }
-    neighbor_target = add_party("Payroll", {"Bank", 4, {far}});
+    neighbor_target = add_party("Payroll", {"Bank", 4, {target_host}});
     if (row.routes == Routes::rival_target) rival_ = add_party("Stock", {"Rival", 5, {rival_host}});
     // The branches resemble the receiver. With identifiers they share a service, and with replicas a standby.
     for (unsigned i = 1; row.peers == Peers::fan_out && i <= branch_count; ++i) {

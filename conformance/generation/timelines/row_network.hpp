@@ -56,7 +56,7 @@ struct Condition {
         /// Each table on the path has a route that no message matches.
         unused_routes,
     };
-    Kind kind;
+    Kind kind = Kind::dropped;
     std::string place = {};
     std::string object = {};
 

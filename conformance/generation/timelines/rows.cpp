@@ -50,8 +50,8 @@ Table fault_table(std::string_view name, Fault Row::*member, char const* plain, 
                   FaultKind last) {
     using enum Place;
     struct Entry {
-        FaultKind kind;
-        char const* word;
+        FaultKind kind = FaultKind::none;
+        char const* word = nullptr;
         std::vector<Place> places;
     };
     std::vector<Entry> const entries = {
@@ -233,7 +233,7 @@ std::string title_of(Row const& row) {
 
 std::vector<delivery::RuleOverTime> rules_of(Row const& row) {
     using enum delivery::RuleOverTime;
-    std::vector<delivery::RuleOverTime> rules;
+    std::vector rules = {order_1, ack_1};
     auto const add_if = [&](bool applies, std::initializer_list<delivery::RuleOverTime> more) {
         if (applies) rules.insert(rules.end(), more);
     };
@@ -242,12 +242,11 @@ std::vector<delivery::RuleOverTime> rules_of(Row const& row) {
     };
     add_if(row.is_forwarded(), {forward_2});
     add_if(row.lifetime == Lifetime::ends || row.fault.kind == FaultKind::loop, {loop_2});
-    add_if(true, {order_1});
     add_if(row.waits_for_route() || row.state == State::delayed_in_transit, {delay_1});
-    add_if(true, {ack_1});
     add_if(row.state == State::requesting, {dynamic_1});
     add_if(row.initiator == Replicas::mirrored || row.target == Replicas::mirrored, {mirror_2, mirror_3});
     add_if(fails_over(row.fault) || fails_over(row.second), {mirror_4, mirror_5, mirror_6});
+    std::sort(rules.begin(), rules.end());
     return rules;
 }
 

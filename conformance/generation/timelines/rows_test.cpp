@@ -95,9 +95,10 @@ private:
             return std::all_of(chosen.begin(), chosen.end(),
                                [&](auto const& word) { return has(row, word); });
         };
-        for (auto const& first : alternatives(chosen.front()))
-            if (std::any_of(rows_with_[first].begin(), rows_with_[first].end(), counts)) return true;
-        return false;
+        auto const firsts = alternatives(chosen.front());
+        return std::any_of(firsts.begin(), firsts.end(), [&](std::string const& first) {
+            return std::any_of(rows_with_[first].begin(), rows_with_[first].end(), counts);
+        });
     }
 
     // Tries random values for the tables that the combination leaves open.
