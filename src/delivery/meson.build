@@ -27,6 +27,7 @@ delivery_library = static_library(
         'judge/partner_log.cpp',
         'judge/paths.cpp',
         'judge/request_log.cpp',
+        'judge/step_check.cpp',
         'judge/step_validator.cpp',
         'judge/validator.cpp',
         'rules/acknowledgement.cpp',

@@ -65,11 +65,23 @@ TEST_F(HoldingTargetTest, HasSentAReplyIfTheNextOneWaitsForIt) {
     EXPECT_EQ(verdict(joined({held, {reply(30, "s").front()}, released})), "missing ACK-1");
 }
 
+TEST_F(HoldingTargetTest, CanBeDelayedByAReplyThatHasNoStep) {
+    auto const with_first_reply_at = [&](Seconds when) {
+        std::vector events = {event(12, RouteDropped{{at_store, "Parts"}, "Back"}), down(15, at_store),
+                              up(25, at_store), event(30, RouteCreated{{at_store, "Parts"}, return_route()}),
+                              send_reply(40, "s")};
+        events.insert(events.begin() + (when < 25 ? 2 : 4), send_reply(when, "r"));
+        continue_with(std::move(events));
+        return verdict(joined({held, {step(40, "store", "s", Kind::delay)}}));
+    };
+    EXPECT_EQ(with_first_reply_at(20), "permitted");
+    EXPECT_THAT(with_first_reply_at(35), StartsWith("3 "));
+}
+
 TEST_F(HoldingTargetTest, RepliesAfterAnUnloggedHoldAndTheInitiatorsNewIdentifier) {
     continue_with(
         {event(15, IdentifierChanged{{at_shop, "Shop"}, BrokerIdentifier(guid_2)}), send_reply(20, "r")});
-    History const lost = {step(20, "store", "r", Kind::send, "shop"),
-                          step(20, "shop", "r", Kind::drop)};
+    History const lost = {step(20, "store", "r", Kind::send, "shop"), step(20, "shop", "r", Kind::drop)};
     EXPECT_EQ(verdict(joined({held, lost})), "permitted");
     EXPECT_EQ(verdict(joined({unlogged, lost})), "permitted");
 }
