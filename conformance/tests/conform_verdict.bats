@@ -69,6 +69,14 @@ all_judges() {
     check_report report r.json
 }
 
+@test "an update with some exported derived cases keeps the lines of the others" {
+    "$SSBROUTE" cases --filter 'derived/examples/2-*/outgoing-order-parts/*' >family.jsonl
+    head -n 1 family.jsonl >cases.jsonl
+    echo "violates $(tail -n 1 family.jsonl | cut -d '"' -f 4)" | tee before.txt >known.txt
+    run -0 conform --cases cases.jsonl --impl "$router" --update-known known.txt
+    grep -qxFf before.txt known.txt
+}
+
 @test "a run that does not ask every case fails, and changes no list" {
     dropped_cases required optional-1 last
     local once

@@ -41,7 +41,7 @@ using NamesMissingCase = std::function<bool(KnownFailure const&)>;
 
 /// A line `reading ID=ANSWER [CASE]`.
 struct RecordedAnswer {
-    std::size_t line;
+    std::size_t line = 0;
     /// Fixes one reading.
     PartialProfile answer;
     /// The case that showed the answer, if the line names it.

@@ -10,10 +10,10 @@
 namespace ssbroute::conformance {
 
 bool AnswerComparison::conflicts_with(CaseStatus const& one) const {
-    for (auto const& evidence : one.evidence)
-        for (auto const& answer : standing)
-            if (evidence.rules_out(answer)) return true;
-    return false;
+    return std::any_of(one.evidence.begin(), one.evidence.end(), [&](Evidence const& evidence) {
+        return std::any_of(standing.begin(), standing.end(),
+                           [&](PartialProfile const& answer) { return evidence.rules_out(answer); });
+    });
 }
 
 PartialProfile AnswerComparison::unambiguous() const {

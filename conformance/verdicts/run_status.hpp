@@ -1,4 +1,4 @@
-// The part of a run that strictness, known failures and sampling depend on. `conform` takes it from a report,
+// The part of a run that known failures and sampling depend on. `conform` takes it from a report,
 // and the testing library from one test.
 #pragma once
 

@@ -484,7 +484,8 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
     if (!lock && !is_interrupted()) return tl::unexpected(lock.error());
     auto known = known_failures();
     if (!known) return tl::unexpected(known.error());
-    bool const has_derived = !timelines_ && (globs_.empty() || !paths_.empty()) &&
+    // Deriving the decisions is slow, and an unfiltered run of the built-in ones has already done it.
+    bool const has_derived = !timelines_ && globs_.empty() && paths_.empty() &&
                              std::any_of(existing.begin(), existing.end(), conformance::is_derived);
     bool const may_list_derived =
         std::any_of(known->failures.begin(), known->failures.end(),
