@@ -381,7 +381,7 @@ std::map<std::string, sql::ServerCheck, std::less<>> server_checks(Estate const&
         auto const& server = estate.server(id);
         sql::ServerCheck check{server.own_names()};
         for (auto const& one : server.instance.databases())
-            if (!is_system_database(one.name) && !server.is_unnamed(one.name) &&
+            if (!is_system_database(one.name) && one.name != unnamed_database &&
                 check.databases.size() < most_databases)
                 check.databases.push_back(one.name);
         checks.emplace(server.connection_name(), std::move(check));

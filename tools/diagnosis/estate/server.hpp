@@ -42,11 +42,6 @@ struct Server {
     /// Where a route is defined; failing that, its database.
     [[nodiscard]] Place place_of(std::string_view database, std::string_view route = {}) const;
 
-    /// Whether the database stands for the one that scripts without USE run in.
-    [[nodiscard]] bool is_unnamed(std::string_view database) const {
-        return database == unnamed_database && !facts(database).has_literal_name;
-    }
-
     /// The assumption for this reason about the database or the whole server; nullptr if none was needed.
     [[nodiscard]] Doubt const* assumed(DoubtReason reason, std::string_view database = {}) const;
     /// The endpoint's port, unless it is only assumed.

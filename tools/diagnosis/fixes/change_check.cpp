@@ -91,7 +91,7 @@ std::optional<Objection> depends_on_unknown_table(Proposal const& proposal) {
     auto const& cause = proposal.cause;
     Site const table{proposal.at.estate.index().servers.at(cause.server), cause.database};
     auto const& owner = proposal.at.estate.server(table.server);
-    if (owner.is_unnamed(table.database)) return objection_for(missing_use(owner));
+    if (table.database == unnamed_database) return objection_for(missing_use(owner));
     FactReader facts(proposal.at.estate);
     for (auto const& route : cause.routes)
         if (facts.read(table, Object::route, ascii::lower(route)) || facts.read(table, Object::route))

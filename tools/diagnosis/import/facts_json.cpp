@@ -80,7 +80,6 @@ auto json_members(DatabaseFacts const&) {
         json_member("has_master_key", &DatabaseFacts::has_master_key),
         json_member("can_open_master_key", &DatabaseFacts::can_open_master_key),
         json_member("has_service_list", &DatabaseFacts::has_service_list),
-        json_member("has_literal_name", &DatabaseFacts::has_literal_name),
         json_member("group_id", &DatabaseFacts::group_id),
         json_member("is_offline", &DatabaseFacts::is_offline),
         json_member("is_restoring", &DatabaseFacts::is_restoring),

@@ -1,8 +1,10 @@
 #include "diagnosis/import/migration.hpp"
 
+#include <algorithm>
 #include <map>
 #include <string_view>
 
+#include "diagnosis/model/built_in_services.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 #include "model/stand_in.hpp"
@@ -37,6 +39,15 @@ void restore_merged_names(ImportedInstance& saved) {
         if (first_label(host) != host && ascii::equal_without_case(first_label(host), own.host) &&
             !ascii::equal_without_case(host, ServerIdentity::parse(saved.name).host))
             facts.merged_names.try_emplace(host + own.instance.value_or(""));
+}
+
+// Only the services themselves showed that the input had given any.
+void restore_described_services(ImportedInstance& saved) {
+    auto& facts = saved.background.facts;
+    for (auto const& database : saved.instance.databases())
+        facts.describes_services |=
+            !std::all_of(database.services.begin(), database.services.end(), is_built_in);
+    for (auto const& named : facts.databases) facts.describes_services |= !named.second.services.empty();
 }
 
 // Only its wording showed that a remark was about omitted input.
@@ -123,6 +134,7 @@ void migrate(Import& import) {
     for (auto& one : import.instances) {
         restore_doubts(one);
         restore_merged_names(one);
+        restore_described_services(one);
     }
     for (auto& one : import.reported) restore_omission(one);
 }

@@ -86,8 +86,6 @@ struct DatabaseFacts {
     bool is_restoring = false;
     /// Its routes were exported without their lifetimes.
     bool lacks_lifetimes = false;
-    /// A script creates, or an export lists, a database that is spelled like `unnamed_database`.
-    bool has_literal_name = false;
     ObjectDoubts doubts = {};
 
     friend bool operator==(DatabaseFacts const&, DatabaseFacts const&) = default;

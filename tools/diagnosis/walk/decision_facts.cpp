@@ -90,11 +90,10 @@ private:
 
     // The unnamed database may be one that has a route for the service.
     void read_unnamed_table() {
-        auto const& server = estate_.server(hop_.server);
-        if (!server.is_unnamed(decision_.lookup.table) || !decision_.lookup.is_unnamed) return;
-        auto const doubt = missing_use(server);
+        if (decision_.lookup.table != unnamed_database || !decision_.lookup.is_unnamed) return;
+        auto const doubt = missing_use(estate_.server(hop_.server));
         for (auto const& site : values_of(estate_.index().tables, service_.text()))
-            if (site.server == hop_.server && !server.is_unnamed(site.database) &&
+            if (site.server == hop_.server && site.database != unnamed_database &&
                 !is_system_database(site.database))
                 facts_.record(&doubt);
     }

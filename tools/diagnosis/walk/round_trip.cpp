@@ -29,9 +29,8 @@ void mark_routes_not_given(Estate const& estate, Conversation const& conversatio
 
 // If the sending service is in another database and one of the two is unnamed, they may be the same.
 bool may_have_other_origin(Estate const& estate, Conversation const& conversation) {
-    auto const& server = estate.server(conversation.server);
     return any_of(other_sites_of_sender(estate, conversation), [&](Site const& site) {
-        return server.is_unnamed(site.database) || server.is_unnamed(*conversation.message.origin_database);
+        return site.database == unnamed_database || *conversation.message.origin_database == unnamed_database;
     });
 }
 

@@ -335,7 +335,7 @@ SQL
     refused "routes.csv: line 2, column 9: this quoted value has no closing quote" ssbroute where --to A routes.csv
     run ssbroute where --to A --lenient routes.csv
     [ "$status" -eq 0 ]
-    contains "A from outside: drop"
+    contains "A from outside: cannot tell"
 }
 
 @test "the expected route is found in another case" {

@@ -249,7 +249,6 @@ Complaints Server::create_database(std::string_view database) {
     }
     auto& entry = add_database(database);
     entry.is_known = entry.knows_routes = entry.facts.has_service_list = true;
-    entry.facts.has_literal_name = database == unnamed_database;
     return {};
 }
 
@@ -476,7 +475,6 @@ void Server::set_database(std::string_view database, std::optional<BrokerIdentif
     auto& entry = database_or_new(database);
     entry.is_known = true;
     knows_databases_ = true;
-    entry.facts.has_literal_name = database == unnamed_database;
     entry.doubted_existence.reset();
     entry.is_replicated.reset();
     if (service_broker_guid) entry.facts.doubts.erase(Object::identifier);
@@ -597,9 +595,6 @@ Complaints Server::load(Instance const& instance, Background const& background) 
             complaints.push_back(std::move(complaint));
     }
     restore(background);
-    for (auto const& database : instance.databases())
-        facts_.describes_services |=
-            !std::all_of(database.services.begin(), database.services.end(), is_built_in);
     return complaints;
 }
 
@@ -610,6 +605,7 @@ void Server::restore(Background const& background) {
     bool const lists_all =
         std::none_of(background.assumptions.begin(), background.assumptions.end(),
                      [](auto const& one) { return one.reason == DoubtReason::services_assumed; });
+    facts_.describes_services |= lists_all;
     for (auto const& name : databases())
         if (auto& entry = *databases_.find(name); entry.has_exported_services)
             entry.facts.has_service_list |= lists_all;

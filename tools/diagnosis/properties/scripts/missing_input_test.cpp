@@ -47,6 +47,12 @@ TEST(ServerWithoutServices, IsBlockedOnceTheInputHasCreatedAny) {
     }
 }
 
+TEST(ServerWithoutServices, IsToldByItsServicesInAnImportOfAnEarlierRelease) {
+    auto json = formats::write_import(import_of({sender("USE Shop CREATE SERVICE Other ON QUEUE Q")}));
+    ASSERT_EQ(json["instances"][0]["facts"].erase("describes_services"), 1U);
+    EXPECT_EQ(verdicts_of({{"old.json", json.dump()}}), "-");
+}
+
 TEST(ServerWithoutServices, KeepsEveryOtherCause) {
     EXPECT_EQ(first_cause({sender("ALTER DATABASE Shop SET DISABLE_BROKER")}).kind,
               diagnosis::Kind::broker_disabled);
