@@ -113,7 +113,7 @@ typedef struct ssbroute_file {
     char const* name;    /* its path, by which messages, projects and :r refer to it */
     char const* server;  /* the server that it describes; exports name their own */
     char const* folder;  /* the folder that the user chose, if any; unrelated files in it are skipped */
-    void const* content; /* UTF-8, or UTF-16 with a byte order mark */
+    void const* content; /* UTF-8 or UTF-16 */
     size_t size;
 } ssbroute_file;
 
@@ -126,7 +126,10 @@ SSBROUTE_API ssbroute_result* ssbroute_import_sql(char const* text, size_t text_
 SSBROUTE_API ssbroute_result* ssbroute_import_sql_files(ssbroute_file const* files, size_t count,
                                                         char const* options, size_t options_size);
 
-/* Returns {"text", "left_out"}: a script that recreates the configuration, and what T-SQL cannot express. */
+/*
+ * Returns {"text", "left_out"}: a script that recreates the configuration, and what T-SQL cannot express.
+ * The hosts in route addresses are replaced, unless the option "keep_hosts" is true.
+ */
 SSBROUTE_API ssbroute_result* ssbroute_emit_sql(char const* text, size_t text_size, char const* options,
                                                 size_t options_size);
 SSBROUTE_API ssbroute_result* ssbroute_emit_sql_files(ssbroute_file const* files, size_t count,
@@ -149,7 +152,8 @@ SSBROUTE_API ssbroute_result* ssbroute_lint_files(ssbroute_file const* files, si
  *   "groups"         [{"messages", "answers"}]: the count and the answer indexes for each cause
  *   "script"         what `ssbroute where --fix` writes
  *   "unknown_hosts"  the host name for each address that matches no server in the input
- *   "files"          [{"name", "read_as", "servers", "is_skipped", "is_server_assumed"}]
+ *   "files"          [{"name", "read_as", "servers", "is_skipped", "part_of", "is_server_assumed"}]
+ *   "server_question"  {"files", "servers", "reason"}, if the answers assume the server of those files
  *   "now"            the time at which route lifetimes were evaluated
  *   "reported", "servers", "services"  remarks about the files, and what the files describe
  * Additional options:
@@ -157,6 +161,7 @@ SSBROUTE_API ssbroute_result* ssbroute_lint_files(ssbroute_file const* files, si
  *   "to": "OrderParts"   ask about this service instead of the messages in the input; "from" (a database),
  *                        "from_service", "identifier" and "sent_by" describe the message further
  *   "readings"           as for ssbroute_oracle_new
+ *   "ask_for_servers": true  if files are refused for lack of a server, return only "server_question"
  *   "after_fixes": true  answer as if the verified fixes had been applied
  *   "distinct": true     answer identical messages only once
  *   "map": "svg"         add "map", in "svg", "mmd" or "dot"; "map_group": 0 draws only that group

@@ -213,7 +213,7 @@ export interface Import {
 export interface InputFile {
     /** Its path, by which messages, projects and `:r` refer to it. A `.md` file is Markdown that contains T-SQL. */
     name: string;
-    /** Text, or bytes in UTF-8, or in UTF-16 with a byte order mark. */
+    /** Text, or bytes in UTF-8 or UTF-16. */
     content: string | Uint8Array | ArrayBuffer;
     /** The server that it describes. Exports name their own. */
     server?: string | null;
@@ -250,8 +250,13 @@ export function importSql(input: string | InputFile[], options?: ImportOptions):
 /** Anything that `importSql` reads or returns, or a single instance. */
 export type Tables = Import | Instance | string | InputFile[];
 
+export interface EmitOptions extends ReadOptions {
+    /** Keep the hosts in route addresses. By default they are replaced, so that a copy cannot reach the original servers. */
+    keep_hosts?: boolean | null;
+}
+
 /** A script that recreates the databases, services and routes, and a list of what T-SQL cannot express. */
-export function emitSql(tables: Tables, options?: ReadOptions): { text: string; left_out: string[] };
+export function emitSql(tables: Tables, options?: EmitOptions): { text: string; left_out: string[] };
 
 export interface Fix {
     statement: string;
@@ -386,6 +391,13 @@ export interface MessageAnswer {
     transmission_status?: { number?: number; agrees?: boolean; sentence: string };
 }
 
+/** The files that need a `server`, the servers that the input already has, and why the files need one. */
+export interface ServerQuestion {
+    files: string[];
+    servers: string[];
+    reason: string;
+}
+
 export interface Diagnosis {
     answers: MessageAnswer[];
     /** Messages with the same cause, largest group first: their count, and indexes into `answers`. */
@@ -396,8 +408,10 @@ export interface Diagnosis {
     now: string;
     /** The host name for each address that matches no server in the input. */
     unknown_hosts: Record<string, string>;
-    /** `is_server_assumed` marks scripts that name no server, if the other files leave open which one is meant. */
-    files: { name: string; read_as: string; servers: string[]; is_skipped: boolean; is_server_assumed: boolean }[];
+    /** `part_of` is the project or script that reads a skipped file. `is_server_assumed` marks the files of `server_question`. */
+    files: { name: string; read_as: string; servers: string[]; is_skipped: boolean; part_of: string; is_server_assumed: boolean }[];
+    /** Present if the answers assume the server of some files. */
+    server_question?: ServerQuestion;
     reported: Remark[];
     /** A single server is named `(local)`. `connection_name` is the name for `sqlcmd -S`, or empty if the input gives none. */
     servers: { name: string; connection_name: string }[];
@@ -410,6 +424,8 @@ export interface Diagnosis {
 
 /** Follows messages and their replies across servers, and reports what blocks them and how to fix it. */
 export function where(tables: Tables, options?: WhereOptions): Diagnosis;
+/** If files are refused for lack of a server, this returns the question instead of throwing. */
+export function where(tables: Tables, options: WhereOptions & { ask_for_servers: true }): Diagnosis | { server_question: ServerQuestion };
 
 // --- the specification ---
 

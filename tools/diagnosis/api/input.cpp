@@ -7,7 +7,6 @@
 
 #include "diagnosis/api/system_clock.hpp"
 #include "diagnosis/import/catalog/servers.hpp"
-#include "diagnosis/lookup.hpp"
 #include "io/text_encoding.hpp"
 #include "model/ascii.hpp"
 
@@ -35,39 +34,6 @@ Expected<diagnosis::Alias> read_alias(Json const& value) {
     return alias;
 }
 
-// Whether exports list databases of the server, but not one that a script uses.
-bool has_unexported_database(formats::ImportedInstance const& server, std::set<std::string> const& exports) {
-    auto const is_exported = [&](Database const& database) {
-        return exports.contains(
-            diagnosis::values_of(server.background.facts.databases, database.name).place.file);
-    };
-    auto const databases = server.instance.databases();
-    return diagnosis::any_of(databases, is_exported) &&
-           diagnosis::any_of(databases, [&](Database const& one) {
-               return !is_exported(one) && one.name != unnamed_database && !is_system_database(one.name);
-           });
-}
-
-// A script without a server name is taken to share a server with other such scripts, and with an export that
-// names its own. It is kept apart from an export that the caller names. Each of these can be wrong.
-std::set<std::string> scripts_with_assumed_server(formats::Import const& import) {
-    std::set<std::string> exports;
-    std::set<std::string> exported_servers;
-    for (auto const& source : import.sources) {
-        if (source.is_script || source.is_skipped) continue;
-        exports.insert(source.file);
-        exported_servers.insert(source.servers.begin(), source.servers.end());
-    }
-    std::set<std::string> assumed;
-    for (auto const& server : import.instances) {
-        auto const& scripts = server.background.facts.unnamed_scripts;
-        bool const is_kept_apart = !exports.empty() && !exported_servers.contains(server.name);
-        if (scripts.size() > 1 || is_kept_apart || has_unexported_database(server, exports))
-            assumed.insert(scripts.begin(), scripts.end());
-    }
-    return assumed;
-}
-
 }  // namespace
 
 formats::ImportOptions read_import_options(formats::ObjectReader& reader) {
@@ -93,8 +59,9 @@ std::vector<diagnosis::Alias> read_aliases(formats::ObjectReader& reader) {
     return reader.list("aliases", reader.find("aliases"), read_alias);
 }
 
-Expected<formats::Import> import_input(Input const& input, formats::ImportOptions const& options) {
-    if (input.empty()) return tl::unexpected(Error{"", "no files were given"});
+tl::expected<formats::Import, formats::ImportError> import_input(Input const& input,
+                                                                 formats::ImportOptions const& options) {
+    if (input.empty()) return tl::unexpected(formats::ImportError{{"", "no files were given"}});
     std::vector<formats::InstanceSources> servers;
     std::map<std::string, std::size_t> indexes;
     for (std::size_t position = 0; position < input.size(); ++position) {
@@ -111,15 +78,21 @@ Expected<formats::Import> import_input(Input const& input, formats::ImportOption
 }
 
 formats::OrderedJson write_files(formats::Import const& import) {
-    auto const assumed = scripts_with_assumed_server(import);
+    std::set<std::string> const assumed(import.server_question.files.begin(),
+                                        import.server_question.files.end());
     auto files = formats::OrderedJson::array();
     for (auto const& source : import.sources)
         files.push_back({{"name", source.file},
                          {"read_as", source.read_as},
                          {"servers", source.servers},
                          {"is_skipped", source.is_skipped},
+                         {"part_of", source.part_of},
                          {"is_server_assumed", assumed.contains(source.file)}});
     return files;
+}
+
+formats::OrderedJson write_server_question(formats::ServerQuestion const& question) {
+    return {{"files", question.files}, {"servers", question.servers}, {"reason", question.reason}};
 }
 
 }  // namespace ssbroute::api

@@ -35,9 +35,12 @@ formats::ImportOptions read_diagnosis_options(formats::ObjectReader& reader);
 std::vector<diagnosis::Alias> read_aliases(formats::ObjectReader& reader);
 
 /// Imports the files in their order, whether or not they name a server.
-Expected<formats::Import> import_input(Input const& input, formats::ImportOptions const& options);
+tl::expected<formats::Import, formats::ImportError> import_input(Input const& input,
+                                                                 formats::ImportOptions const& options);
 
 /// Lists each file's detected format and the servers that it describes.
 formats::OrderedJson write_files(formats::Import const& import);
+
+formats::OrderedJson write_server_question(formats::ServerQuestion const& question);
 
 }  // namespace ssbroute::api

@@ -40,6 +40,7 @@ struct WhereOptions {
     diagnosis::Question question;
     Profile profile;
     bool is_distinct = false;
+    bool asks_for_servers = false;
     std::optional<picture::Format> map;
     std::optional<std::size_t> map_group;
     std::optional<HopIndex> decision;
@@ -81,12 +82,13 @@ Expected<WhereOptions> read_where_options(std::string_view text) {
     if (!value) return tl::unexpected(value.error());
     ObjectReader reader(*value, {"now", "database", "variables", "lenient", "database_for", "aliases", "to",
                                  "from", "from_service", "identifier", "sent_by", "after_fixes", "distinct",
-                                 "map", "map_group", "decision", "readings"});
+                                 "map", "map_group", "decision", "readings", "ask_for_servers"});
     WhereOptions options{read_diagnosis_options(reader),
                          read_aliases(reader),
                          read_question(reader),
                          read_readings(reader),
                          reader.flag("distinct", false),
+                         reader.flag("ask_for_servers", false),
                          reader.made("map", reader.find("map"), read_picture_format),
                          reader.made("map_group", reader.find("map_group"), read_index),
                          reader.made("decision", reader.find("decision"), read_hop_index)};
@@ -119,6 +121,8 @@ OrderedJson write_inventory(formats::Import const& import) {
                          {"reported", OrderedJson::array()},
                          {"services", write_services(import)}};
     for (auto const& one : import.reported) value["reported"].push_back(formats::write_reported(one));
+    if (!import.server_question.files.empty())
+        value["server_question"] = write_server_question(import.server_question);
     return value;
 }
 
@@ -189,7 +193,10 @@ Expected<std::string> where(Input const& input, std::string_view options) {
     auto const read = read_where_options(options);
     if (!read) return tl::unexpected(read.error());
     auto import = import_input(input, with_aliases(read->import, read->aliases));
-    if (!import) return tl::unexpected(std::move(import.error()));
+    if (!import && read->asks_for_servers && !import.error().question.files.empty())
+        return formats::to_line(
+            OrderedJson{{"server_question", write_server_question(import.error().question)}});
+    if (!import) return tl::unexpected<Error>(std::move(import.error()));
     auto const inventory = write_inventory(*import);
     return estate_of(std::move(*import), read->aliases, read->import.now, {}, read->profile)
         .and_then([&](diagnosis::Estate const& estate) {

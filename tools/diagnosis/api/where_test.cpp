@@ -145,12 +145,32 @@ TEST_F(WhereInFiles, ReportsAnUnnamedScriptOnlyIfTheExportLacksItsDatabase) {
     EXPECT_EQ(result()["files"][1]["is_server_assumed"], true);
 }
 
-TEST_F(WhereInFiles, ReportsAnUnnamedScriptThatIsKeptApartFromANamedExport) {
+TEST_F(WhereInFiles, ReportsAnUnnamedScriptThatIsKeptApartFromANamedServer) {
     add_file("a.sql", "", "USE App; CREATE SERVICE Stock ON QUEUE Q;");
     add_sender();
-    EXPECT_EQ(result()["files"][0]["is_server_assumed"], false);
+    EXPECT_EQ(result()["files"][0]["is_server_assumed"], true);
+    remove_last_file();
     add_file("depot.json", "DEPOT", depot_export);
     EXPECT_EQ(result()["files"][0]["is_server_assumed"], true);
+}
+
+TEST_F(WhereInFiles, ReturnsTheQuestionInsteadOfARefusalOnRequest) {
+    for (auto const* name : {"a.sql", "b.sql"})
+        add_file(name, "", "CREATE ENDPOINT E AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;");
+    EXPECT_NE(error_location("{}"), "no error");
+    Json const refusal = result(R"({"ask_for_servers": true})");
+    EXPECT_EQ(refusal.at("server_question").at("files"), Json::array({"a.sql", "b.sql"}));
+    EXPECT_FALSE(refusal.contains("answers"));
+}
+
+TEST_F(WhereInFiles, AnIncludedScriptFollowsTheServerOfItsOwner) {
+    add_file("routes.sql", "", route_sql("Orders", "hub"));
+    add_sender();
+    add_server("depot", "Stock", "\n:r routes.sql\n");
+    Json const found = result();
+    EXPECT_EQ(found["files"][0]["part_of"], "depot.sql");
+    EXPECT_FALSE(found.contains("server_question"));
+    EXPECT_EQ(found["answers"][0]["verdict"], "arrives");
 }
 
 TEST_F(WhereInFiles, ReadsFilesInTheirOrderWhetherOrNotTheyNameAServer) {

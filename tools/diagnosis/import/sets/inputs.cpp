@@ -66,19 +66,27 @@ std::vector<InputFile> in_reading_order(std::vector<Source> const& sources) {
     return inputs;
 }
 
+// The projects and scripts that decide whether other files are read.
+struct Owners {
+    std::unordered_map<std::string, std::string> by_file;
+    // In descending order, so that a nested project comes before the one that contains it.
+    std::map<std::string, std::string, std::greater<>> by_folder;
+};
+
 // Selects among the files of one group.
 class InputSelector {
 public:
-    // `taken` holds the files that belong to other groups.
-    InputSelector(InstanceSources const& group, std::set<FileIdentity> taken, FileSet const& files,
-                  ImportOptions const& options, std::vector<Reported>& reported)
+    // `taken` holds the files that belong to other groups, and `owners` those groups' projects and scripts.
+    InputSelector(InstanceSources const& group, std::set<FileIdentity> taken, Owners owners,
+                  FileSet const& files, ImportOptions const& options, std::vector<Reported>& reported)
         : server_(group.name),
           inputs_(in_reading_order(group.sources)),
           taken_(std::move(taken)),
           neighbors_(group.sources),
           files_(files),
           options_(options),
-          reported_(reported) {
+          reported_(reported),
+          owners_(std::move(owners)) {
         for (auto& input : inputs_) input.is_given_for_a_server = taken_.contains(identity_of(*input.source));
     }
 
@@ -95,6 +103,11 @@ public:
         if (auto fault = require_input()) return tl::unexpected(std::move(*fault));
         report_unpublished();
         return std::move(inputs_);
+    }
+
+    void add_owners_to(Owners& all) const {
+        all.by_file.insert(owners_.by_file.begin(), owners_.by_file.end());
+        all.by_folder.insert(owners_.by_folder.begin(), owners_.by_folder.end());
     }
 
 private:
@@ -127,7 +140,7 @@ private:
             input.content = Skipped::unrelated("a project without scripts");
             return std::nullopt;
         }
-        project_folders_.emplace(folder, source.name);
+        owners_.by_folder.emplace(folder, source.name);
         if (!project) {
             if (source.folder.empty() || neighbors_.has_broker_script_in(folder))
                 return std::move(project.error());
@@ -160,14 +173,15 @@ private:
         auto const& owner = input.source->name;
         for (auto const& member : members)
             input.is_unrelated = input.is_unrelated && !is_broker_script(member);
-        if (owners_.contains(paths::key(owner))) return;
-        for (auto const& member : members) owners_.emplace(paths::key(member), owner);
-        owners_.erase(paths::key(owner));
+        if (owners_.by_file.contains(paths::key(owner))) return;
+        for (auto const& member : members) owners_.by_file.emplace(paths::key(member), owner);
+        owners_.by_file.erase(paths::key(owner));
     }
 
     void skip_members() {
         for (auto& input : inputs_)
-            if (auto const owner = owners_.find(paths::key(input.source->name)); owner != owners_.end())
+            if (auto const owner = owners_.by_file.find(paths::key(input.source->name));
+                owner != owners_.by_file.end())
                 input.content = Skipped{"part of " + owner->second, owner->second};
     }
 
@@ -175,7 +189,7 @@ private:
     std::optional<Skipped> excluded_by_project(Source const& source) {
         if (source.folder.empty()) return std::nullopt;
         auto const path = paths::normalized(source.name);
-        for (auto const& [folder, project] : project_folders_) {
+        for (auto const& [folder, project] : owners_.by_folder) {
             if (!paths::is_inside(path, folder)) continue;
             if (!paths::is_inside(paths::normalized(project), paths::normalized(source.folder)) &&
                 !is_build_output(path, project))
@@ -264,7 +278,7 @@ private:
         for (auto& [project, scripts] : unpublished_) {
             std::erase_if(scripts, [&](std::string const& path) {
                 auto const key = paths::key(path);
-                return owners_.contains(key) || !seen.insert(key).second || !is_broker_script(path);
+                return owners_.by_file.contains(key) || !seen.insert(key).second || !is_broker_script(path);
             });
             if (scripts.empty()) continue;
             reported_.push_back({.place = {project},
@@ -285,9 +299,7 @@ private:
     FileSet const& files_;
     ImportOptions const& options_;
     std::vector<Reported>& reported_;
-    std::unordered_map<std::string, std::string> owners_;  // the project or script that reads a file
-    // In descending order, so that a nested project comes before the one that contains it.
-    std::map<std::string, std::string, std::greater<>> project_folders_;
+    Owners owners_;
     std::map<std::string, std::vector<std::string>> unpublished_;  // scripts, by project
     std::unordered_map<std::string_view, std::string> exports_;    // file names, by content
     bool has_duplicate_ = false;
@@ -315,16 +327,21 @@ Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> con
                                                 FileSet const& files, ImportOptions const& options,
                                                 std::set<Source const*> const& related,
                                                 std::vector<Reported>& reported) {
-    std::vector<InputGroup> groups;
-    for (auto const& instance : sources) {
-        auto inputs =
-            InputSelector(instance,
-                          is_named(instance) ? std::set<FileIdentity>() : files_of_named_servers(sources),
-                          files, options, reported)
-                .select(related);
-        if (!inputs) return tl::unexpected(std::move(inputs.error()));
-        groups.push_back({is_named(instance) ? instance.name : "", instance.is_live, std::move(*inputs)});
-    }
+    std::vector<InputGroup> groups(sources.size());
+    // The named groups come first, because a file without a server follows its project or including script.
+    Owners named_owners;
+    for (bool const has_name : {true, false})
+        for (std::size_t i = 0; i < sources.size(); ++i) {
+            auto const& instance = sources[i];
+            if (is_named(instance) != has_name) continue;
+            InputSelector selector(instance,
+                                   has_name ? std::set<FileIdentity>() : files_of_named_servers(sources),
+                                   has_name ? Owners() : named_owners, files, options, reported);
+            auto inputs = selector.select(related);
+            if (!inputs) return tl::unexpected(std::move(inputs.error()));
+            if (has_name) selector.add_owners_to(named_owners);
+            groups[i] = {has_name ? instance.name : "", instance.is_live, std::move(*inputs)};
+        }
     if (options.reads_fixes_last) move_fixes_last(groups);
     return groups;
 }
