@@ -33,6 +33,12 @@ export function wayTo(ssbroute, state, { readings: assumed = {}, ...outcome }) {
 /** What the review finds in the tables of a scenario that has an answer. */
 export const findingsIn = (ssbroute, { instance, now }, today) => ssbroute.lint(instance, { now: now ?? today }).findings;
 
+/** Lint applies the preferred readings. A finding says so if the state has another answer to a reading behind it. */
+export function withReadingCaveat(finding, state) {
+    const switched = finding.rules.filter((id) => id in readingsOfWay(state));
+    return switched.length === 0 ? finding : { ...finding, message: `Under the preferred answer to ${switched.join(' and ')}: ${finding.message}` };
+}
+
 /** A state that came by a link, without readings that there are not, and without picks that lead nowhere. */
 export function soundState(ssbroute, state, catalogue, today) {
     const isKnown = ([id, answer]) => catalogue.some((one) => one.id === id && one.answers.some((other) => other.answer === answer));

@@ -2,30 +2,32 @@
 import { useMemo, useReducer } from 'preact/hooks';
 import { DecisionView } from './decision-view.mjs';
 import { CasesDialog, TextDialog } from './dialogs.mjs';
-import { hasUnsavedText } from './estate/state.mjs';
+import { useIntake } from './estate/intake.mjs';
+import { hasUnsavedText, withFiles, withoutExample } from './estate/state.mjs';
 import { EstateView } from './estate/view.mjs';
-import { canRedo, canUndo, change, begin as historyOf, redo, undo } from './history.mjs';
-import { useAddress, useOpen, useTheme, useUnloadWarning } from './hooks.mjs';
+import { canRedo, canUndo, change, begin as historyOf, endStep, redo, undo } from './history.mjs';
+import { useAddress, useOpen, useSingleRemoval, useTheme, useUnloadWarning, useWindowEvents } from './hooks.mjs';
 import { html } from './html.mjs';
+import { linkToDecision, linkToEstate } from './links.mjs';
 import { RuleDialog, Rules } from './rules.mjs';
-import { fragmentOf, fragmentOfEstate } from './share.mjs';
 import { beginWith } from './state.mjs';
 
 const views = {
-    estate: { tab: 'Diagnose servers', heading: 'Why is my Service Broker message stuck?', fragmentOf: fragmentOfEstate },
-    decision: { tab: 'Explore the rules', heading: 'How does Service Broker choose a route?', fragmentOf },
+    estate: { tab: 'Diagnose servers', heading: 'Why is my Service Broker message stuck?', linkTo: linkToEstate },
+    decision: { tab: 'Explore the rules', heading: 'How does Service Broker choose a route?', linkTo: linkToDecision },
 };
 
 const steps = {
     show: (history) => history,
     change: (history, { state, subject }) => change(history, state, subject),
+    endStep,
     undo: (history) => (canUndo(history) ? undo(history) : history),
     redo: (history) => (canRedo(history) ? redo(history) : history),
 };
 
 /** An action applies to the view that it names, or to the current one, and shows that view. */
 function reduce(page, { view = page.view, notice = '', ...action }) {
-    return { ...page, view, notice, [view]: steps[action.type](page[view], action) };
+    return { ...page, view, notice: action.type === 'endStep' ? page.notice : notice, [view]: steps[action.type](page[view], action) };
 }
 
 function Top({ view, past, dispatch, onCases, onLink }) {
@@ -50,13 +52,14 @@ function Top({ view, past, dispatch, onCases, onLink }) {
 }
 
 /** `start` is {view, notice, estate, decision}. `arrive` returns the {view, state} that the address holds, or rejects with a message for the user. */
-export function App({ ssbroute, catalogue, titles, corpus, start, arrive }) {
+export function App({ ssbroute, catalogue, places, corpus, start, arrive }) {
     const [page, dispatch] = useReducer(reduce, { ...start, estate: historyOf(start.estate), decision: historyOf(start.decision) });
     const { view, notice, [view]: past } = page;
     const [open, openDialog, close] = useOpen();
     const rules = useMemo(
         () => ({
-            titles: { ...titles, ...Object.fromEntries(catalogue.readings.map(({ id, text }) => [id, text])) },
+            places,
+            titles: Object.fromEntries([...catalogue.rules.map(({ id }) => [id, places[id].title]), ...catalogue.readings.map(({ id, text }) => [id, text])]),
             texts: new Map(catalogue.rules.map(({ id, text }) => [id, text])),
             open: (id) => openDialog({ kind: 'rule', rule: [...catalogue.rules, ...catalogue.readings].find((one) => one.id === id) }),
         }),
@@ -64,7 +67,7 @@ export function App({ ssbroute, catalogue, titles, corpus, start, arrive }) {
     );
 
     const notify = (text) => dispatch({ type: 'show', notice: text });
-    const onChange = (state, subject = null) => dispatch({ type: 'change', view, state, subject });
+    const onChange = (state, subject = null, text = '') => dispatch({ type: 'change', view, state, subject, notice: text });
     const onText = (text) => openDialog({ kind: 'text', ...text });
     const onExplore = (state) => {
         dispatch({ type: 'change', view: 'decision', state });
@@ -76,12 +79,16 @@ export function App({ ssbroute, catalogue, titles, corpus, start, arrive }) {
             ({ message }) => notify(`${message} Nothing was changed.`),
         ),
     );
-    useUnloadWarning(hasUnsavedText(page.estate.present));
+    // The intake belongs to the page: its text outlasts the view, and files can be dropped anywhere.
+    const intake = useIntake((files) => {
+        dispatch({ type: 'change', view: 'estate', state: withFiles(withoutExample(page.estate.present), files) });
+        close();
+    });
+    useUnloadWarning(hasUnsavedText(page.estate.present) || intake.text.trim() !== '');
     const share = async () => {
-        const fragment = await views[view].fragmentOf(past.present);
-        const note = 'The link itself contains all your input, including any passwords in scripts. Nothing is uploaded.';
-        if (fragment === '') notify('These files are too large for a link. Share the files or the saved map instead.');
-        else onText({ title: 'Share link', text: new URL(fragment, location.href).href, note });
+        const link = await views[view].linkTo(ssbroute, past.present);
+        if (link) onText({ title: 'Share link', text: new URL(link.fragment, location.href).href, note: link.note, warning: link.warning });
+        else notify('These files are too large for a link. Share the files or the saved map instead.');
     };
     const shortcuts = (event) => {
         const key = event.key?.toLowerCase();
@@ -89,8 +96,15 @@ export function App({ ssbroute, catalogue, titles, corpus, start, arrive }) {
         event.preventDefault();
         dispatch({ type: key === 'y' || event.shiftKey ? 'redo' : 'undo' });
     };
+    useWindowEvents({
+        keydown: shortcuts,
+        // A field reports a change when its value has been entered.
+        change: () => dispatch({ type: 'endStep' }),
+        ...Object.fromEntries(['dragover', 'dragleave', 'drop'].map((type) => [type, intake.onDrag])),
+    });
+    useSingleRemoval();
 
-    return html`<${Rules.Provider} value=${rules}><div class="page" onKeyDown=${shortcuts}>
+    return html`<${Rules.Provider} value=${rules}><div class="page" data-dragging=${intake.isDragging}>
         <${Top} ...${{ view, past, dispatch }} onCases=${() => openDialog({ kind: 'cases' })} onLink=${share} />
         <main class=${`${view}-view`}>
             <div class="lead">
@@ -98,7 +112,7 @@ export function App({ ssbroute, catalogue, titles, corpus, start, arrive }) {
                 <p role="status" class=${notice ? 'wrong' : 'aside'}>${notice || past.present.title || 'Everything runs in your browser. Nothing is uploaded.'}</p>
             </div>
             ${view === 'estate'
-                ? html`<${EstateView} ...${{ ssbroute, past, onChange, onExplore }} />`
+                ? html`<${EstateView} ...${{ ssbroute, past, intake, onChange, onExplore }} />`
                 : html`<${DecisionView} ...${{ ssbroute, catalogue, past, onChange, onText }} />`}
         </main>
         ${open?.kind === 'cases' && html`<${CasesDialog} key=${open.key} corpus=${corpus} onLoad=${(one) => onExplore(beginWith(one))} onClose=${close} />`}

@@ -5,7 +5,7 @@ import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { cp, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { fileURLToPath, pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { startingPoints } from './corpus.mjs';
 import { licenses } from './licenses.mjs';
@@ -22,9 +22,11 @@ if (output === undefined) {
 
 const packed = (bytes) => deflateRawSync(bytes, { level: 9 }).toString('base64');
 
-/** The titles of the rules by their ids, from the table of the specification. */
-const titlesIn = (markdown) =>
-    Object.fromEntries([...markdown.matchAll(/^\| \[([A-Z]+-\d+)\]\(#\1\) \| (.*) \|$/gmu)].map(([, id, title]) => [id, title]));
+/** The {address, title} of each rule and reading in the manual. tools/site/generate.py writes them beside the output folder. */
+async function placesInManual() {
+    const { places } = await import(pathToFileURL(join(output, '../assets/places.mjs')));
+    return Object.fromEntries(Object.entries(places).map(([id, [address, title]]) => [id, { address, title }]));
+}
 
 /** The titles of the documentation conflicts by id, from their headings. */
 const conflictsIn = (markdown) => Object.fromEntries([...markdown.matchAll(/^### (C-\d+): (.*)$/gmu)].map(([, id, title]) => [id, title]));
@@ -43,10 +45,9 @@ const inlining = (files) => ({
 async function bundled() {
     const conflicts = conflictsIn(`${await specification('errata.md')}${await specification('sources.md')}`);
     const corpus = startingPoints(await readFile(join(buildFolder, 'golden/corpus.jsonl'), 'utf8'), conflicts);
-    const titles = titlesIn(await specification('routing.md'));
     const files = {
         'corpus.json': packed(JSON.stringify(corpus)),
-        'titles.json': packed(JSON.stringify(titles)),
+        'places.json': packed(JSON.stringify(await placesInManual())),
         'ssbroute.wasm': packed(await readFile(join(source, 'ssbroute.wasm'))),
     };
     const { outputFiles, metafile } = await build({

@@ -2,8 +2,11 @@
 import { Caveats, Diagnostic, hasVerifiedFix } from './diagnostic.mjs';
 import { html } from './html.mjs';
 
+/** This view has no files, so it omits the diagnostics that ask for more of them. */
+const aboutMissingFiles = ['not-given', 'server-not-given'];
+
 export function Causes({ advice, onFix }) {
-    const causes = advice?.diagnostics.filter(({ address }) => address === undefined) ?? [];
+    const causes = advice?.diagnostics.filter(({ id }) => !aboutMissingFiles.includes(id)) ?? [];
     if (causes.length === 0) return null;
     return html`<section class="causes stack" aria-labelledby="causes-heading">
         <h2 id="causes-heading">Diagnosis</h2>

@@ -1,8 +1,8 @@
 // The decision view: one editable server, one message, and every rule that routes it.
 import { useContext, useMemo, useState } from 'preact/hooks';
-import { fixedScenario } from './advice.mjs';
+import { fixedInstance } from './advice.mjs';
 import { AnswerView } from './answer.mjs';
-import { answerTo, findingsIn, isInvolved, matters, wayTo } from './answering.mjs';
+import { answerTo, findingsIn, isInvolved, matters, wayTo, withReadingCaveat } from './answering.mjs';
 import { Causes } from './causes.mjs';
 import { Disclosure } from './controls.mjs';
 import { goToAnswer, goToPlace, goToRoute } from './focus.mjs';
@@ -24,7 +24,7 @@ function Exports({ ssbroute, state, isInvalid, onText }) {
     const button = (title, disabled, content) =>
         html`<button type="button" disabled=${disabled} onClick=${() => onText({ title, ...content() })}>${title}</button>`;
     const sql = () => {
-        const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today() });
+        const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today(), keep_hosts: true });
         return { text, note: omitted.length === 0 ? undefined : `Omitted: ${omitted.join('; ')}` };
     };
     const options = readingOptions(state);
@@ -59,7 +59,9 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
     // Edits apply to `state`. Everything that is decided or exported uses `timed`.
     const timed = useMemo(() => withDefaultTime(state, today()), [state]);
     const { given, of: settled } = useAnswer({ ...past, present: timed }, (asked) => answerWithProblems(ssbroute, asked));
-    const findings = useBackgroundQuery(given, given.repaired ? [given.repaired] : [], (linted) => findingsIn(ssbroute, linted, today()));
+    const findings = useBackgroundQuery(given, given.repaired ? [given.repaired] : [], (linted) =>
+        findingsIn(ssbroute, linted, today()).map((finding) => withReadingCaveat(finding, settled)),
+    );
     const mattering = useBackgroundQuery(given, given.answer ? catalogue.readings : [], (reading) =>
         matters(ssbroute, settled, given.answer, reading) ? [reading.id] : [],
     );
@@ -88,11 +90,11 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
                     <${Choices} ...${{ way, onPick }} />
                     <${StepList} ...${{ way, linked, onLink }} />
                 </section>
-                <${Causes} advice=${given.advice} onFix=${() => edit(fixedScenario(ssbroute, state, today()), null)} />`}
+                <${Causes} advice=${given.advice} onFix=${() => edit({ ...scenario, instance: fixedInstance(ssbroute, timed, today()) }, null)} />`}
         </div>
         <div class="input-pane">
             <${MessageView} ...${{ scenario, problems, today }} onChange=${(next, subject) => onChange(withMessage(state, next), subject)} />
-            <${InstanceView} ...${{ scenario, problems, way, ruleTexts, linked, onLink, findings }} onChange=${edit} />
+            <${InstanceView} ...${{ scenario, problems, way, ruleTexts, linked, onLink, findings }} linted=${given.repaired ?? scenario} onChange=${edit} />
             <div class="stack">
                 <${Disclosure} summary="Diagram of the steps">
                     ${() => way && html`<${Diagram} ...${{ way, linked, onLink, onPick }} picture=${given.picture} />`}

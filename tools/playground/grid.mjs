@@ -1,10 +1,10 @@
 // The routing table of a database, edited like a spreadsheet: the grid pattern of the ARIA Authoring Practices, in which the focus is
 // in the cell itself, so that a screen reader says what is there. Only the rows in sight are in the document.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { tsvFormatRows, tsvParseRows } from 'd3-dsv';
+import { tsvFormatRows } from 'd3-dsv';
 import { Head, Notes, Row, cellId, fateColumn, gridColumn, rowHeight, tableColumn } from './grid-view.mjs';
 import { html } from './html.mjs';
-import { cellText, columnIndex, columns, isDataRow, pastedCells, tracks, withCells, withoutRows } from './routes.mjs';
+import { cellText, columnIndex, columns, pastedCells, pastedRows, tracks, withCells, withoutRows } from './routes.mjs';
 import { at, extendedTo, isOneCell, moved, rangeOf, tabbed, within } from './selection.mjs';
 
 /** Rows beyond those in sight, so that scrolling shows no gap. */
@@ -39,7 +39,6 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
         cell?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
     });
 
-    const subjectOf = ({ row, column }) => cellId(id, row, column);
     const select = (next) => {
         takesFocus.current = true;
         setSelection(next);
@@ -48,8 +47,10 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
         if (active.column === fateColumn) return;
         takesFocus.current = true;
         setSelection(at(active.row, active.column));
-        setEditing({ ...active, before: routes, text: text ?? textAt(active.row, active.column) });
-        if (text !== undefined) changeCells([cellOf(active, text)], subjectOf(active));
+        // Each edit has its own subject, and so is one step to undo.
+        const subject = Symbol('edit');
+        setEditing({ subject, before: routes, text: text ?? textAt(active.row, active.column) });
+        if (text !== undefined) changeCells([cellOf(active, text)], subject);
     };
     const textAt = (row, column) => (row < routes.length ? cellText(routes[row], tableColumn(column)) : '');
     const changeCells = (cells, subject = null) => {
@@ -57,14 +58,14 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
     };
     const typed = (text) => {
         setEditing({ ...editing, text });
-        changeCells([cellOf(active, text)], subjectOf(editing));
+        changeCells([cellOf(active, text)], editing.subject);
     };
     const endEdit = (next = active) => {
         setEditing(null);
         select(next);
     };
     const cancelEdit = () => {
-        onChange(editing.before, subjectOf(editing));
+        onChange(editing.before, editing.subject);
         endEdit();
     };
     /** Of each selected cell of the table; row by row. */
@@ -129,14 +130,14 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
         clear();
     };
     const pasted = (event) => {
-        if (editing) return;
+        const rows = pastedRows(event.clipboardData.getData('text/plain'));
+        const count = rows.flat().length;
+        if (editing && count <= 1) return;
         event.preventDefault();
-        const rows = tsvParseRows(event.clipboardData.getData('text/plain')).filter(isDataRow);
         const { firstRow, firstColumn } = rangeOf(active);
-        const fills = rows.length === 1 && rows[0].length === 1 && !isOneCell(active);
-        if (fills) fill(rows[0][0]);
+        if (count === 1 && !isOneCell(active)) fill(rows[0][0]);
         else changeCells(pastedCells(rows, firstRow, Math.max(0, tableColumn(firstColumn))));
-        select(at(firstRow, firstColumn));
+        endEdit(at(firstRow, firstColumn));
     };
     const place = (event) => {
         const cell = event.target.closest('[role=gridcell]');
@@ -233,7 +234,7 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
         ${children(routes[hovered?.row ?? active.row]?.name)}
         <div class="under">
             <button type="button" onClick=${() => select(at(routes.length, gridColumn(0)))}>Add route</button>
-            <button type="button" disabled=${rangeOf(active).firstRow >= routes.length} onClick=${removeRows}>
+            <button type="button" data-removes disabled=${rangeOf(active).firstRow >= routes.length} onClick=${removeRows}>
                 ${deleteLabel(active, routes)}
             </button>
         </div>

@@ -12,6 +12,9 @@ export function change(history, present, subject = null) {
     return { past, present, future: [], subject };
 }
 
+/** Ends the current step, so that the next change begins another one. */
+export const endStep = (history) => ({ ...history, subject: null });
+
 export function undo({ past, present, future }) {
     return { past: past.slice(0, -1), present: past.at(-1), future: [present, ...future], subject: null };
 }

@@ -1,6 +1,8 @@
 // Hooks that keep the answer, the background checks, the URL and the dialogs in sync with the state.
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { fragmentOf } from './share.mjs';
+import { withDefaultTime } from './state.mjs';
+import { today } from './values.mjs';
 
 /** In milliseconds. If an answer takes longer than this, the next one waits for an equally long pause in typing. */
 const slowAnswerMs = 300;
@@ -56,16 +58,16 @@ export function useBackgroundQuery(given, asked, find) {
 }
 
 /**
- * Keeps the explorer's state in the URL fragment while that view is shown, so that a bookmark or link restores it. The history entry
- * always has it, for a reload. Scripts can contain passwords, so files stay out of both.
+ * Keeps the explorer's state in the URL fragment while that view is shown, with the time, so that a bookmark or link has the same
+ * outcome. The history entry always has the state as it was typed, for a reload. Scripts can contain passwords, so files stay out of both.
  */
 export function useAddress({ view, decision: { present: state }, estate }, onNavigate) {
     const written = useRef(null);
     useEffect(() => {
         let isCurrent = true;
-        fragmentOf(state).then((fragment) => {
+        Promise.all([state, withDefaultTime(state, today())].map(fragmentOf)).then(([fragment, link]) => {
             if (!isCurrent) return;
-            written.current = view === 'decision' ? fragment : '';
+            written.current = view === 'decision' ? link : '';
             history.replaceState({ fragment, title: state.title }, '', written.current || '#');
         });
         return () => (isCurrent = false);
@@ -79,13 +81,32 @@ export function useAddress({ view, decision: { present: state }, estate }, onNav
     }, []);
 }
 
+/** Handles events wherever they happen, even if no element has the focus. `handlers` always has the same event types. */
+export function useWindowEvents(handlers, options = {}) {
+    const latest = useRef(null);
+    latest.current = handlers;
+    useLayoutEffect(() => {
+        const listening = new AbortController();
+        for (const type of Object.keys(handlers)) addEventListener(type, (event) => latest.current[type](event), { ...options, signal: listening.signal });
+        return () => listening.abort();
+    }, []);
+}
+
 /** Makes the browser ask before the page is closed or reloaded. */
 export function useUnloadWarning(isNeeded) {
-    useEffect(() => {
-        const warn = (event) => isNeeded && event.preventDefault();
-        addEventListener('beforeunload', warn);
-        return () => removeEventListener('beforeunload', warn);
-    }, [isNeeded]);
+    useWindowEvents({ beforeunload: (event) => isNeeded && event.preventDefault() });
+}
+
+/** After a button with `data-removes` has acted, another control is under the pointer. This ignores the rest of a double click. */
+export function useSingleRemoval() {
+    const hasRemoved = useRef(false);
+    const handle = (event) => {
+        if (event.detail <= 1) hasRemoved.current = event.target.closest('[data-removes]') !== null;
+        if (event.detail <= 1 || !hasRemoved.current) return;
+        event.preventDefault();
+        event.stopPropagation();
+    };
+    useWindowEvents({ mousedown: handle, click: handle }, { capture: true });
 }
 
 export function useTheme() {

@@ -14,7 +14,7 @@ import { today } from './values.mjs';
 const first = 'examples/2-network-route-to-a-specific-service/outgoing-order-parts';
 
 const corpus = await (await fetch('corpus.json')).json();
-const titles = await (await fetch('titles.json')).json();
+const places = await (await fetch('places.json')).json();
 const example = namedCase(corpus, first);
 const catalogue = ssbroute.rules();
 
@@ -38,19 +38,21 @@ async function arrive() {
 /** The explorer's state from before a reload, as useAddress saved it. */
 async function restored() {
     const { fragment = '', title } = history.state ?? {};
-    const saved = await read(fragment).catch(() => null);
-    return saved && { ...saved.state, title };
+    const found = await read(fragment).catch(() => null);
+    return found && { ...found.state, title };
 }
 
+const saved = await restored();
 const start = {
     view: 'estate',
     estate: withFiles(emptyEstate, exampleFiles),
-    decision: (await restored()) ?? begin(example.scenario, 'Microsoft’s routing example 2: a network route to a specific service'),
+    decision: begin(example.scenario, 'Microsoft’s routing example 2: a network route to a specific service'),
     ...(await arrive().then(
         (arrived) => arrived && { view: arrived.view, [arrived.view]: arrived.state },
         ({ message }) => ({ notice: `${message} The page shows an example instead.` }),
     )),
+    ...(saved && { decision: saved }),
 };
 const place = document.getElementById('page');
 place.replaceChildren();
-render(html`<${App} ...${{ ssbroute, catalogue, titles, corpus, start, arrive }} />`, place);
+render(html`<${App} ...${{ ssbroute, catalogue, places, corpus, start, arrive }} />`, place);

@@ -4,6 +4,7 @@ if get_option('b_sanitize') == 'none'
         'answering',
         'corpus',
         'estate/local-files',
+        'estate/sharing/secrets',
         'estate/state',
         'estate/wording',
         'history',

@@ -1,4 +1,5 @@
 // The routing table of a database as a grid: rows of sys.routes, columns of it, texts in its cells.
+import { tsvParseRows } from 'd3-dsv';
 import { unusedName } from './scenario.mjs';
 import { textOf, valueOf } from './values.mjs';
 
@@ -49,7 +50,16 @@ export function withoutRows(routes, first, last) {
 }
 
 /** Query results come with blank lines, a row count and a completion time. */
-export const isDataRow = (texts) => !/^(\(\d+ rows?(\(s\))? affected\)|Completion time: .*)?$/u.test(texts.join('').trim());
+const isDataRow = (texts) => !/^(\(\d+ rows?(\(s\))? affected\)|Completion time: .*)?$/u.test(texts.join('').trim());
+
+const quotedCell = /(?<=^|[\t\n])"[^"]*(?:""[^"]*)*"(?=$|[\t\r\n])/gu;
+
+/** The rows of tab-separated text. Excel quotes cells, but Management Studio does not, so a quote that is never closed is part of its cell. */
+export function pastedRows(text) {
+    const hasUnclosedQuote = /(?:^|[\t\n])"/u.test(text.replaceAll(quotedCell, ''));
+    const rows = hasUnclosedQuote ? text.split(/\r\n?|\n/u).map((line) => line.split('\t')) : tsvParseRows(text);
+    return rows.filter(isDataRow);
+}
 
 /**
  * The cells that pasted rows fill, when the paste begins at `row` and `column`: below their headings, if they bring any; as all of

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { cellText, columnIndex, pastedCells, tracks, withCells, withoutRows } from './routes.mjs';
+import { cellText, columnIndex, pastedCells, pastedRows, tracks, withCells, withoutRows } from './routes.mjs';
 
 const local = { name: 'AutoCreatedLocal', remote_service_name: null, address: 'LOCAL' };
 const cell = (row, key, text) => ({ row, column: columnIndex(key), text });
@@ -70,4 +70,10 @@ test('a short text gets one line and a GUID two, and both can shrink to their he
 test('an address keeps room for two lines, up to a limit', () => {
     assert.match(trackOf('mirror_address', 'x'.repeat(40)), /^minmax\(22ch, /u);
     assert.match(trackOf('address', 'x'.repeat(500)), /^minmax\(26ch, /u);
+});
+
+test('a quote counts only if it encloses a cell', () => {
+    assert.deepEqual(pastedRows('"a\t""b"""\tc\r\nd\te\r\n'), [['a\t"b"', 'c'], ['d', 'e']]);
+    assert.deepEqual(pastedRows('"a\tb\r\nc\td\r\n'), [['"a', 'b'], ['c', 'd']]);
+    assert.deepEqual(pastedRows('"a\tb\n"c\td'), [['"a', 'b'], ['"c', 'd']]);
 });

@@ -15,14 +15,8 @@ export async function fragmentOf({ scenario, readings, assumed, picks, beside = 
     return mark + (await packed(JSON.stringify({ scenario, readings, picks, ...more })));
 }
 
-/** Browsers follow addresses of up to 2 MB. */
-const mostSharedBytes = 1_000_000;
-
-/** The fragment for an estate; empty if its files are too large. */
-export async function fragmentOfEstate(estate) {
-    if (estate.files.reduce((sum, { content }) => sum + content.length, 0) > mostSharedBytes) return '';
-    return estateMark + (await packed(JSON.stringify(toShared(estate))));
-}
+/** The fragment for an estate that `shareable` has prepared. */
+export const fragmentOfEstate = async (estate) => estateMark + (await packed(JSON.stringify(toShared(estate))));
 
 /** The estate of a fragment that holds files or pasted text; null for any other fragment. */
 export async function estateOf(fragment) {

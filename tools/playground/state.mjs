@@ -38,11 +38,20 @@ export const withPick = (state, way, choice, pick) => ({
 
 export const withWay = (state, { assumed, picks }) => ({ ...state, assumed, picks });
 
-/** A scenario with a lifetime needs `now`. If the user left it empty, the state is decided and exported with `today`. */
+export const isNow = (text) => text?.trim().toLowerCase() === 'now';
+
+/**
+ * The state as it is decided, exported and shared. A scenario with a lifetime needs a time, which is `today` unless the user entered one.
+ * The word "now" stands for that time in any field.
+ */
 export function withDefaultTime(state, today) {
-    const { scenario } = state;
-    const hasLifetime = scenario.instance.databases.some(({ routes }) => routes?.some(({ lifetime }) => lifetime));
-    return hasLifetime ? { ...state, scenario: { ...scenario, now: scenario.now ?? today } } : state;
+    const { now: entered, instance, message } = state.scenario;
+    const hasLifetime = instance.databases.some(({ routes }) => routes?.some(({ lifetime }) => lifetime));
+    if (!hasLifetime && !isNow(entered) && !isNow(message?.conversation_begun_at)) return state;
+    const now = isNow(entered) ? today : (entered ?? today);
+    const resolved = (owner, member) => (isNow(owner?.[member]) ? { ...owner, [member]: now } : owner);
+    const databases = instance.databases.map((one) => (one.routes ? { ...one, routes: one.routes.map((route) => resolved(route, 'lifetime')) } : one));
+    return { ...state, scenario: { ...state.scenario, now, instance: { ...instance, databases }, message: resolved(message, 'conversation_begun_at') } };
 }
 
 /** The readings along the way that is shown. */

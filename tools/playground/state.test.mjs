@@ -39,3 +39,13 @@ test('only a scenario with a lifetime and no time gets the current time', () => 
     assert.equal(nowOf('then', 'later'), 'then');
     assert.equal(nowOf(undefined, null), undefined);
 });
+
+test('the word "now" stands for the time of the decision in every field', () => {
+    const timesOf = (now) => {
+        const databases = [{ name: 'S', routes: [{ lifetime: 'NOW' }] }];
+        const { scenario } = withDefaultTime(begin({ now, instance: { databases }, message: { conversation_begun_at: 'now ' } }), 'today');
+        return [scenario.now, scenario.instance.databases[0].routes[0].lifetime, scenario.message.conversation_begun_at];
+    };
+    assert.deepEqual(timesOf('now'), ['today', 'today', 'today']);
+    assert.deepEqual(timesOf('then'), ['then', 'then', 'then']);
+});

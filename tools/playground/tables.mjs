@@ -27,7 +27,7 @@ function Fate({ name, fate, ruleTexts, inScope, isKnown }) {
     </p>`;
 }
 
-function DatabaseSection({ scenario, index, isSender, findings, problems, way, ruleTexts, linked, onLink, onChange }) {
+function DatabaseSection({ scenario, linted, index, isSender, findings, problems, way, ruleTexts, linked, onLink, onChange }) {
     const database = databasesOf(scenario)[index];
     const place = (...steps) => pointer('instance', 'databases', index, ...steps);
     const set = (member, value) => onChange(put(scenario, ['instance', 'databases', index, member], value), place(member));
@@ -44,7 +44,7 @@ function DatabaseSection({ scenario, index, isSender, findings, problems, way, r
             id=${gridId(index)}
             label=${`Routes of ${database.name}`}
             routes=${routesOf(database)}
-            notes=${notesOf(scenario, index, findings, problems)}
+            notes=${notesOf(linted, index, findings, problems)}
             fates=${fates}
             linked=${linkedHere}
             onLink=${(route) => onLink(route === null ? null : { table: database.name, route })}
@@ -87,6 +87,7 @@ function DatabaseSection({ scenario, index, isSender, findings, problems, way, r
         <button
             type="button"
             class="plain remove"
+            data-removes
             onClick=${() => onChange(removeDatabase(scenario, index, isSender), null)}
             aria-label=${`Remove database ${database.name}`}
         >
@@ -103,7 +104,7 @@ function searchedFirst(scenario, sender) {
     return [...indexes.filter((index) => index === first), ...indexes.filter((index) => index !== first)];
 }
 
-export function InstanceView({ scenario, findings, problems, way, ruleTexts, linked, onLink, onChange }) {
+export function InstanceView({ scenario, linted, findings, problems, way, ruleTexts, linked, onLink, onChange }) {
     const place = (member) => pointer('instance', member);
     const set = (member, value) => onChange(put(scenario, ['instance', member], value), place(member));
     const { is_message_forwarding_enabled: forwarding, addresses, pending_route_requests: pending } = scenario.instance;
@@ -120,7 +121,7 @@ export function InstanceView({ scenario, findings, problems, way, ruleTexts, lin
                 html`<${DatabaseSection}
                     key=${index}
                     isSender=${index === sender.current}
-                    ...${{ scenario, index, findings, problems, way, ruleTexts, linked, onLink, onChange }}
+                    ...${{ scenario, linted, index, findings, problems, way, ruleTexts, linked, onLink, onChange }}
                 />`,
         )}
         ${messagesAt(problems, '/instance/databases').map((message) => html`<p class="wrong">${message}</p>`)}

@@ -138,7 +138,7 @@ class Corpus:
             f'<ssbroute-case scenario="{name}" case="{case["id"]}" about="{about}"{" brief" if brief else ""} '
             f'shows="{escape(case["title"], quote=True)}">'
             f'<p>{escape(case["title"])}.</p><p>{"<br>".join(answers)}</p>'
-            f"<p>Enable JavaScript and WebAssembly to step through this case.</p>"
+            f"<noscript><p>Enable JavaScript and WebAssembly to step through this case.</p></noscript>"
             f"</ssbroute-case>\n</div>\n\n"
             + folded("Scenario", f"<!-- schema: scenario -->\n\n{fence(scenario, 'json')}", "scenario", name)
         )

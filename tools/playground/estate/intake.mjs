@@ -6,8 +6,9 @@ import { html } from '../html.mjs';
 import { chosenFiles, droppedFiles } from './local-files.mjs';
 import { pastedFile } from './state.mjs';
 
-/** {problem, add, dropTarget}: `add` takes a promise of files; `dropTarget` holds the attributes of an element that accepts drops. */
+/** The state of an Intake. `add` takes a promise of files, and `onDrag` handles the events dragover, dragleave and drop. */
 export function useIntake(onFiles) {
+    const [text, setText] = useState('');
     const [problem, setProblem] = useState('');
     const [isDragging, setDragging] = useState(false);
     // Reading is asynchronous, so call the latest `onFiles` to avoid updating a stale state.
@@ -17,18 +18,17 @@ export function useIntake(onFiles) {
         setProblem('');
         reading.then((files) => latest.current(files), ({ message }) => setProblem(message));
     };
-    const dragged = (event) => {
+    const onDrag = (event) => {
         if (!event.dataTransfer.types.includes('Files')) return;
         event.preventDefault();
         event.stopPropagation();
         setDragging(event.type === 'dragover');
         if (event.type === 'drop') add(droppedFiles(event.dataTransfer));
     };
-    return { problem, add, dropTarget: { 'data-dragging': isDragging, onDragOver: dragged, onDragLeave: dragged, onDrop: dragged } };
+    return { text, setText, problem, add, isDragging, onDrag };
 }
 
-export function Intake({ intake: { add, problem } }) {
-    const [text, setText] = useState('');
+export function Intake({ intake: { text, setText, add, problem } }) {
     const addText = (content) => {
         add(Promise.resolve([pastedFile(content)]));
         setText('');

@@ -49,9 +49,10 @@ export async function droppedFiles({ items, files }) {
     return readAll((await Promise.all(dropped.map(filesOfItem))).flat());
 }
 
-/** A file's content for the editor: UTF-8, unless it begins with a UTF-16 byte order mark. */
-export function editableText(content) {
-    if (typeof content === 'string') return content;
-    const encoding = { 0xfffe: 'utf-16le', 0xfeff: 'utf-16be' }[content[0] * 256 + content[1]] ?? 'utf-8';
-    return new TextDecoder(encoding).decode(content);
+/** As in the library: UTF-8, unless the bytes begin with a UTF-16 byte order mark, or with two ASCII characters in little-endian UTF-16. */
+export function encodingOf(bytes) {
+    const isAscii = (at) => bytes[at] > 0 && bytes[at] < 0x80 && bytes[at + 1] === 0;
+    return { 0xfffe: 'utf-16le', 0xfeff: 'utf-16be' }[bytes[0] * 256 + bytes[1]] ?? (isAscii(0) && isAscii(2) ? 'utf-16le' : 'utf-8');
 }
+
+export const editableText = (content) => (typeof content === 'string' ? content : new TextDecoder(encodingOf(content)).decode(content));

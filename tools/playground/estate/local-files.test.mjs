@@ -12,8 +12,12 @@ test('the byte order mark chooses the encoding', () => {
 test('a file without a mark is UTF-8, and invalid bytes are replaced', () => {
     assert.equal(editableText(Buffer.from('-- café')), '-- café');
     assert.equal(editableText(Buffer.from('-- café', 'latin1')), '-- caf\uFFFD');
-    assert.equal(editableText(Buffer.from('GO', 'utf16le')), 'G\0O\0');
     assert.equal(editableText(new Uint8Array()), '');
+});
+
+test('little-endian UTF-16 needs no mark if it begins with two ASCII characters', () => {
+    assert.equal(editableText(Buffer.from('GO é', 'utf16le')), 'GO é');
+    assert.equal(editableText(Buffer.from('GO', 'utf16le').swap16()), '\0G\0O');
 });
 
 test('a folder is listed in natural order', async () => {

@@ -89,7 +89,7 @@ export function Report({ ssbroute, estate, diagnosis: { result, where }, onChang
     const grouped = new Set(groups.flatMap((group) => group.answers));
     const notWaiting = answers.filter((_, index) => !grouped.has(index));
     const isPreview = variant?.after_fixes;
-    const offerFor = (diagnostic) => html`<${MissingServers} ...${{ diagnostic, result, estate, onChange }} />`;
+    const offerFor = (diagnostic) => html`<${MissingServers} ...${{ ssbroute, diagnostic, result, estate, onChange }} />`;
 
     return html`<div class="stack" ref=${top}>
             <${Verdict} answers=${shown.answers} isPreview=${isPreview}>

@@ -27,6 +27,24 @@ const numbered = (name, copy) => name.replace(name.includes('/') ? /(?=\/)/u : /
 /** The folder that a file was added with, if any. */
 export const folderOf = ({ name }) => name.match(/^[^/]*(?=\/)/u)?.[0];
 
+/** [title, files] for each loose file and each top-level folder, in reading order. A folder's title ends with a slash. */
+export function entriesOf(files) {
+    const entries = new Map();
+    for (const file of files) {
+        const title = folderOf(file) ? `${folderOf(file)}/` : file.name;
+        if (!entries.has(title)) entries.set(title, []);
+        entries.get(title).push(file);
+    }
+    return [...entries];
+}
+
+/** Moves one of those entries up (`step` is -1) or down (1). Inside a folder, the library decides the order. */
+export function withMovedEntry(estate, index, step) {
+    const entries = entriesOf(estate.files);
+    entries.splice(index + step, 0, ...entries.splice(index, 1));
+    return { ...estate, files: entries.flatMap(([, files]) => files) };
+}
+
 export const pastedFile = (content) => ({ name: 'Pasted text', content });
 
 function withChangedFiles(estate, names, change) {
@@ -36,12 +54,7 @@ function withChangedFiles(estate, names, change) {
 /** An example file that was edited is the user's own. */
 export const withText = (estate, name, content) => withChangedFiles(estate, [name], { content, isExample: false });
 
-/** Assigns files to a server. Assigning a database project also assigns the files in its directory. */
-export function withServer(estate, names, server) {
-    const directories = names.flatMap((name) => name.match(/^(.*\/)[^/]*\.sqlproj$/iu)?.[1] ?? []);
-    const members = estate.files.map(({ name }) => name).filter((name) => directories.some((directory) => name.startsWith(directory)));
-    return withChangedFiles(estate, [...names, ...members], { server });
-}
+export const withServer = (estate, names, server) => withChangedFiles(estate, names, { server });
 
 export const withoutFiles = (estate, names) => ({ ...estate, files: estate.files.filter(({ name }) => !names.includes(name)) });
 

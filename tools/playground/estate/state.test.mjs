@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { emptyEstate, fromShared, serverGroups, toShared, withFiles, withServer, withText, withoutExample } from './state.mjs';
+import { emptyEstate, fromShared, serverGroups, toShared, withFiles, withMovedEntry, withServer, withText, withoutExample } from './state.mjs';
 
 const named = (...names) => names.map((name) => ({ name, content: '' }));
 const namesIn = ({ files }) => files.map(({ name }) => name);
@@ -22,9 +22,10 @@ test('an earlier link to the example opens as the example', () => {
     assert.deepEqual(namesIn(withoutExample(fromShared(shared))), []);
 });
 
-test('a project moves to a server with its files', () => {
-    const estate = withFiles(emptyEstate, named('db/A/A.sqlproj', 'db/A/Broker/r.sql', 'db/AB/r.sql'));
-    assert.deepEqual(withServer(estate, ['db/A/A.sqlproj'], 'one').files.map(({ server }) => server), ['one', 'one', '']);
+test('a folder moves as a whole', () => {
+    const estate = withFiles(emptyEstate, named('a.sql', 'db/1.sql', 'db/2.sql', 'z.sql'));
+    assert.deepEqual(namesIn(withMovedEntry(estate, 1, -1)), ['db/1.sql', 'db/2.sql', 'a.sql', 'z.sql']);
+    assert.deepEqual(namesIn(withMovedEntry(estate, 0, 1)), ['db/1.sql', 'db/2.sql', 'a.sql', 'z.sql']);
 });
 
 test("hosts are suggested by file or by folder, but never by the page's own labels", () => {

@@ -5,15 +5,15 @@ import { Diagnostic } from '../diagnostic.mjs';
 import { goToPlace } from '../focus.mjs';
 import { useAnswer } from '../hooks.mjs';
 import { html } from '../html.mjs';
-import { countText, listText } from '../words.mjs';
-import { diagnose, isMentioned, isProblemIn } from './diagnosis.mjs';
+import { countText } from '../words.mjs';
+import { diagnose, isProblemIn } from './diagnosis.mjs';
 import { exampleFiles } from './example.mjs';
 import { FileList } from './file-list.mjs';
-import { Intake, useIntake } from './intake.mjs';
+import { Intake } from './intake.mjs';
 import { MissingServers } from './missing-server.mjs';
-import { OptionsForm, WhichMessage, WhichServer } from './questions.mjs';
+import { OptionsForm, WhichMessage, WhichServer, optionLabels } from './questions.mjs';
 import { Report } from './report.mjs';
-import { emptyEstate, folderOf, withFiles, withoutExample, withoutFiles } from './state.mjs';
+import { emptyEstate, folderOf, withFiles, withoutFiles } from './state.mjs';
 
 function Remarks({ reported }) {
     if (reported.length === 0) return null;
@@ -25,61 +25,48 @@ function Remarks({ reported }) {
     </details>`;
 }
 
-function LintFindings({ estate, diagnosis: { result, lint }, onChange }) {
+function LintFindings({ ssbroute, estate, diagnosis: { result, lint }, onChange }) {
     const { findings, waiting } = useMemo(lint, [lint]);
     return html`<div class="group">
         ${findings.length === 0 && html`<p>No findings.</p>`}
         ${waiting && html`<p class="aside">${waiting}</p>`}
         <${Paged} items=${findings} size=${10}>
-            ${(diagnostic) => html`<${Diagnostic} diagnostic=${diagnostic}><${MissingServers} ...${{ diagnostic, result, estate, onChange }} /><//>`}
+            ${(diagnostic) => html`<${Diagnostic} diagnostic=${diagnostic}><${MissingServers} ...${{ ssbroute, diagnostic, result, estate, onChange }} /><//>`}
         <//>
     </div>`;
 }
 
-function OptionProblem({ problem: { where, message } }) {
+function OptionProblem({ problem: { where, value, message } }) {
     return html`<div class="headline blocked" role="alert">
         <h2>An option is invalid</h2>
+        <p><b>${optionLabels[where]}</b> is <code>${value}</code></p>
         <p class="tools">${message} <button type="button" onClick=${() => goToPlace(where)}>Go to it</button></p>
     </div>`;
 }
 
 function FileProblem({ estate, problem, onChange }) {
-    if (problem.isAboutServers) {
-        const names = estate.files.filter((file) => file.server.trim() === '' && isMentioned(problem, file)).map(({ name }) => name);
-        return html`<${WhichServer} reason=${`${problem.message}.`} ...${{ estate, names, onChange }} />`;
-    }
     const files = estate.files.filter((file) => isProblemIn(problem, file));
     const title = files.length > 0 && (problem.where === folderOf(files[0]) ? `${problem.where}/` : files[0].name);
     const remove = () => onChange(withoutFiles(estate, files.map(({ name }) => name)));
     return html`<div class="headline blocked" role="alert">
         <h2>${title || 'The input'} cannot be used</h2>
         <p>${problem.message}</p>
-        ${title && html`<p class="tools">Correct it, or remove it to diagnose the other files. <button type="button" onClick=${remove}>Remove ${title}</button></p>`}
+        ${title && html`<p class="tools">Correct it, or remove it to diagnose the other files. <button type="button" data-removes onClick=${remove}>Remove ${title}</button></p>`}
     </div>`;
-}
-
-function AssumedServers({ estate, files, onChange }) {
-    const assumed = files.filter((file) => file.is_server_assumed);
-    const names = assumed.map(({ name }) => name);
-    const others = files.filter((file) => !file.is_server_assumed && file.servers.length === 1);
-    const companions = others.filter(({ servers }) => servers[0] === assumed[0].servers[0]).map(({ name }) => name);
-    const known = listText(others.map(({ name, servers }) => `${name} describes ${servers[0]}`));
-    const reason = `No server is named in ${listText(names)}.${known && ` ${known}.`}`;
-    return html`<${WhichServer} ...${{ estate, reason, names, companions, onChange }} />`;
 }
 
 function Answer(props) {
     const { estate, onChange } = props;
-    const { result, problem, optionProblems, assumedDatabase } = props.diagnosis;
-    if (optionProblems) return html`<${OptionProblem} problem=${optionProblems[0]} />`;
-    if (problem) return html`<${FileProblem} ...${{ estate, problem, onChange }} />`;
+    const { result, question, problems, optionProblems, assumedDatabase } = props.diagnosis;
+    if (optionProblems) return optionProblems.map((problem) => html`<${OptionProblem} problem=${problem} />`);
+    if (problems) return html`<${Paged} items=${problems} size=${5}>${(problem) => html`<${FileProblem} ...${{ estate, problem, onChange }} />`}<//>`;
+    if (question) return html`<${WhichServer} ...${{ estate, question, onChange }} />`;
     if (!result) {
         return html`<div class="headline bar">
             <p>Add an export or a script for each server to see where its messages go.</p>
             <button type="button" onClick=${() => onChange(withFiles(estate, exampleFiles))}>Show an example</button>
         </div>`;
     }
-    if (result.files.some((file) => file.is_server_assumed)) return html`<${AssumedServers} files=${result.files} ...${{ estate, onChange }} />`;
     const caveats = html`<${Remarks} reported=${result.reported} />
         ${assumedDatabase && html`<p class="assumed">Some rows name no database, so they are shown as ${assumedDatabase}. Set the default database under Options.</p>`}`;
     return html`${result.answers.length === 0
@@ -88,15 +75,14 @@ function Answer(props) {
         <${Disclosure} summary="Check all routes (lint)">${() => html`<${LintFindings} ...${props} />`}<//>`;
 }
 
-export function EstateView({ ssbroute, past, onChange, onExplore }) {
+export function EstateView({ ssbroute, past, intake, onChange, onExplore }) {
     const estate = past.present;
     const { given: diagnosis, of: settled } = useAnswer(past, (asked) => diagnose(ssbroute, asked));
-    const intake = useIntake((files) => onChange(withFiles(withoutExample(estate), files)));
-    return html`<div class="estate" ...${intake.dropTarget}>
+    return html`<div class="estate">
         <section class="stack" aria-labelledby="files-heading">
             <div class="bar">
                 <h2 id="files-heading">Files</h2>
-                ${estate.files.length > 0 && html`<button type="button" class="plain" onClick=${() => onChange(emptyEstate)}>Clear all</button>`}
+                ${estate.files.length > 0 && html`<button type="button" class="plain" data-removes onClick=${() => onChange(emptyEstate)}>Clear all</button>`}
             </div>
             <${Intake} intake=${intake} />
             ${estate.files.some(({ isExample }) => isExample) && html`<p class="aside">Your own files will replace the example.</p>`}

@@ -20,21 +20,21 @@ export const withControlNames = (text) => controls.reduce((changed, [option, con
 
 /** The members of a result that hold sentences or server names. Statements, scripts and scenarios stay as they are. */
 const shownMembers = new Set([
-    ...['advice', 'candidates', 'message', 'note', 'notes', 'question', 'read_as', 'sentence', 'waiting'],
+    ...['advice', 'candidates', 'message', 'note', 'notes', 'question', 'read_as', 'reason', 'sentence', 'waiting'],
     ...['instance', 'server', 'servers'],
 ]);
 
-const local = '(local)';
+export const unnamedServer = '(local)';
 
 /** The name on the map: the one that a single export reports. */
-export const shownName = ({ name, connection_name: reported }) => (name === local && reported) || name;
+export const shownName = ({ name, connection_name: reported }) => (name === unnamedServer && reported) || name;
 
 /** A result of `where` or `lint` as the page shows it. `servers` are those of `where`. */
 export function inPageWords(result, servers) {
-    const localName = shownName(servers.find(({ name }) => name === local) ?? { name: local });
+    const localName = shownName(servers.find(({ name }) => name === unnamedServer) ?? { name: unnamedServer });
     const reworded = (value, member) => {
         if (Array.isArray(value)) return value.map((one) => reworded(one, member));
-        if (typeof value === 'string') return shownMembers.has(member) ? withControlNames(value).split(local).join(localName) : value;
+        if (typeof value === 'string') return shownMembers.has(member) ? withControlNames(value).split(unnamedServer).join(localName) : value;
         if (typeof value !== 'object' || value === null) return value;
         return Object.fromEntries(Object.entries(value).map(([name, one]) => [name, reworded(one, name)]));
     };

@@ -160,3 +160,89 @@ explorerTest('pasted rows ignore blank lines and the row count', async ({ cell, 
     assert.equal((await permitted())[1], 'Sent to TCP://second:4022');
     assert.equal(await grid(sales).getByRole('row').count(), 5);
 });
+
+explorerTest('the diagnosis uses the chosen readings', async ({ page, load, permitted }) => {
+    const diagnosis = page.getByRole('region', { name: 'Diagnosis' });
+    const errata = [
+        ['A local service is delayed by step 4', 'when-nothing-matches', 'Delivered to Sales'],
+        ['The route expired after the conversation began', 'kept', 'Sent to TCP://parts01:4022'],
+    ];
+    for (const [title, answer, outcome] of errata) {
+        await load(title);
+        await diagnosis.getByText('error').waitFor();
+        await page.getByRole('radio', { name: answer }).check();
+        assert.deepEqual(await permitted(), [outcome]);
+        assert.equal(await diagnosis.count(), 0);
+    }
+});
+
+explorerTest('a double click removes one database, and Ctrl+Z restores it', async ({ page, press }) => {
+    const names = () => page.locator('.database h3 > :first-child').allTextContents();
+    for (let count = 0; count < 3; count += 1) await press('Add database');
+    const before = await names();
+    for (const name of ['Database1', 'Database3']) {
+        await page.getByRole('button', { name: `Remove database ${name}` }).dblclick({ delay: 50 });
+        assert.deepEqual(await names(), before.filter((other) => other !== name));
+        await page.keyboard.press('Control+z');
+        assert.deepEqual(await names(), before);
+    }
+});
+
+explorerTest('each entered value is one step to undo', async ({ page, press, cell }) => {
+    const [address, service] = [cell(sales, 1, 'address'), page.getByLabel('To service')];
+    const controls = [
+        [() => address.click(), () => address.textContent()],
+        [() => service.selectText(), () => service.inputValue()],
+    ];
+    for (const [select, value] of controls) {
+        const original = await value();
+        for (const text of ['first', 'second']) {
+            await select();
+            await page.keyboard.type(`${text}\n`);
+        }
+        for (const expected of ['first', original]) {
+            await press('Undo');
+            assert.equal(await value(), expected);
+        }
+    }
+});
+
+explorerTest('pasted rows fill the grid while a cell is edited, and despite an unclosed quote', async ({ page, cell, paste }) => {
+    const rows = (name) => `${name}\tStock\tNULL\tNULL\tTCP://a:4022\r\nOther\tStock\tNULL\tNULL\tTCP://b:4022\r\n`;
+    const texts = () => Promise.all([cell(sales, 2, 'name'), cell(sales, 2, 'address'), cell(sales, 3, 'address')].map((one) => one.textContent()));
+    await cell(sales, 2, 'name').dblclick();
+    await page.getByLabel('name, row 3').waitFor();
+    await paste(rows('One'));
+    assert.deepEqual(await texts(), ['One', 'TCP://a:4022', 'TCP://b:4022']);
+    await page.keyboard.press('Control+z');
+    await paste(rows('"Two'));
+    assert.deepEqual(await texts(), ['"Two', 'TCP://a:4022', 'TCP://b:4022']);
+});
+
+explorerTest('every wrong cell is marked', async ({ page, cell, paste }) => {
+    await cell(sales, 2, 'name').click();
+    const guid = '5fb8d92b-ed69-4c80-afbb-2aa6a7d3cb2d';
+    await paste(`Twin\tA\t${guid}\tsoon\tnowhere\tnor here\nTwin\tB\tNULL\tlater\tTCP://b:4022\tNULL\nThird\tC\tNULL\tNULL\tTCP://c\tNULL`);
+    const wrong = [[2, 'lifetime'], [2, 'address'], [2, 'mirror_address'], [3, 'name'], [3, 'lifetime'], [4, 'address']];
+    for (const [row, column] of wrong) await cell(sales, row, column).and(page.locator('[aria-invalid]')).waitFor();
+    assert.equal(await page.locator('.cell[aria-invalid]').count(), wrong.length);
+});
+
+explorerTest('the time can be "now"', async ({ page, permitted, taken }) => {
+    await page.getByText('Time and sender').click();
+    for (const label of ['Now', 'Conversation start time']) await page.getByLabel(label, { exact: true }).fill('now');
+    assert.match((await permitted())[0], /^Sent to/u);
+    const { now } = JSON.parse(await taken('As scenario'));
+    assert.ok(Math.abs(Date.parse(now) - Date.now()) < 60_000, now);
+});
+
+explorerTest('the advice never asks for a file', async ({ page, load, settled }) => {
+    const assertNoFiles = async () => assert.doesNotMatch(await page.locator('.result-pane').textContent(), /script|export|--[a-z]/iu);
+    await settled();
+    await assertNoFiles();
+    await page.getByLabel('To service').fill('orderparts');
+    await page.getByRole('region', { name: 'Diagnosis' }).waitFor();
+    await assertNoFiles();
+    await load(c1);
+    await assertNoFiles();
+});

@@ -13,16 +13,9 @@ const estateTest = (name, body) => testOverHttpAndFromDisk(name, (page) => body(
 const where = (...args) => execFileSync(resolve(program), ['where', ...args], { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
 const fileNames = (page) => page.locator('.file .file-name b').allTextContents();
 
-async function addServer({ page, press }, file) {
-    await press('Add this server');
-    await page.getByRole('dialog').getByLabel('Choose files').setInputFiles(join(folder, file));
-    await page.getByRole('dialog').waitFor({ state: 'detached' });
-}
-
-estateTest('the saved fix is applied after a server that was added', async (actions) => {
-    const { choose, heading, saved } = actions;
+estateTest('the saved fix is applied after a server that was added', async ({ choose, addServer, heading, saved }) => {
     await choose(sales01);
-    await addServer(actions, parts01);
+    await addServer(parts01);
     await heading('The conversation is blocked');
     await choose(write('saved-fix.sql', await saved('Save script')));
     await heading('The message arrives');
@@ -179,12 +172,13 @@ estateTest('a single export has one name', async ({ page, choose, row }) => {
     assert.doesNotMatch(await page.locator('main').textContent(), /\(local\)/u);
 });
 
-estateTest('a fix that depends on a missing server offers to add it', async (actions) => {
-    const { page, paste, row } = actions;
+estateTest('a fix that depends on a missing server offers to add it', async ({ page, paste, addServer, row, press }) => {
     await paste(read('sales.sql'));
     await page.getByText('The server at TCP://parts.example:4022 was not given.').first().waitFor();
-    await addServer(actions, 'parts.sql');
+    await addServer('parts.sql');
     assert.equal(await row('parts.sql').getByLabel('Server').inputValue(), 'parts.example');
+    await page.getByLabel('Host of Pasted text').fill('sales.example');
+    await press('Use these host names');
     await page.getByText('Verified fix').first().waitFor();
 });
 
@@ -200,16 +194,80 @@ estateTest('all invalid options have their messages at once, and the time can be
     for (const [label, invalid] of fields) await page.getByLabel(label).fill(invalid);
     for (const [label, , message] of fields) await page.locator('.field', { hasText: label }).getByText(message).waitFor();
     assert.doesNotMatch(await page.locator('main').textContent(), /--from/u);
+    for (const text of ['From database is Nowhere', 'Time (UTC) is soon', 'SQLCMD variables is Host']) await page.getByRole('alert').getByText(text).waitFor();
     for (const [label, , , valid] of fields) await page.getByLabel(label).fill(valid);
     await heading('The conversation is blocked');
     assert.equal(await page.locator('[aria-invalid]').count(), 0);
 });
 
-estateTest('the editor decodes a file by its byte order mark alone', async ({ page, choose, row }) => {
+estateTest('the editor decodes a file as the library does', async ({ page, choose, row }) => {
     const text = `-- café\n${read('parts.sql')}`;
-    await choose(write('utf-16.sql', Buffer.from(`\uFEFF${text}`, 'utf16le')), write('latin-1.sql', Buffer.from(text, 'latin1')));
-    for (const [name, shown] of [['utf-16.sql', text], ['latin-1.sql', text.replace('é', '\uFFFD')]]) {
+    await choose(write('utf-16.sql', Buffer.from(`\uFEFF${text}`, 'utf16le')), write('bare.sql', Buffer.from(text, 'utf16le')), write('latin-1.sql', Buffer.from(text, 'latin1')));
+    for (const [name, shown] of [['utf-16.sql', text], ['bare.sql', text], ['latin-1.sql', text.replace('é', '\uFFFD')]]) {
         await row(name).getByRole('button', { name: 'Edit' }).click();
         assert.equal(await page.getByLabel(`Text of ${name}`).inputValue(), shown);
     }
+});
+
+estateTest('every unusable file is marked', async ({ page, choose, row, heading }) => {
+    const bad = [write('one.json', '{"instances": 7}'), write('two.txt', 'call the vendor'), write('three.json', '{"instance": 7}')];
+    await choose(bad[0], sales01, bad[1], bad[2]);
+    for (const name of bad) {
+        await heading(`${name} cannot be used`);
+        await row(name).getByText('Could not be used').waitFor();
+    }
+    assert.equal(await page.locator('.file.rejected').count(), bad.length);
+});
+
+estateTest('files can be reordered from the keyboard', async ({ page, choose, heading }) => {
+    await choose(write('early-fix.sql', where('--fix', '-', sales01, parts01)), sales01, parts01);
+    await heading('The conversation is blocked');
+    await page.getByRole('button', { name: 'Move early-fix.sql down' }).focus();
+    for (const position of [1, 2, 2]) {
+        await page.keyboard.press('Enter');
+        assert.equal((await fileNames(page)).indexOf('early-fix.sql'), position);
+    }
+    await heading('The message arrives');
+});
+
+estateTest('a double click removes one file', async ({ page, row }) => {
+    await row('sales-by-edge.sql').getByRole('button', { name: 'Remove' }).dblclick({ delay: 50 });
+    assert.deepEqual(await fileNames(page), ['edge.sql', 'parts.sql']);
+});
+
+estateTest('text in the paste box survives a switch of views', async ({ page, press }) => {
+    await page.getByLabel('Paste an export').fill('USE Sales;');
+    await press('Explore the rules');
+    await press('Diagnose servers');
+    assert.equal(await page.getByLabel('Paste an export').inputValue(), 'USE Sales;');
+});
+
+estateTest("a file that is dropped on either view's heading is added", async ({ page, row, press }) => {
+    const session = await page.context().newCDPSession(page);
+    for (const [view, file] of [['Diagnose servers', 'sales01.json'], ['Explore the rules', 'parts01.json']]) {
+        await press(view);
+        const { x, y } = await page.getByRole('heading', { level: 1 }).boundingBox();
+        const data = { items: [], files: [join(folder, 'exports', file)], dragOperationsMask: 1 };
+        for (const type of ['dragEnter', 'dragOver', 'drop']) await session.send('Input.dispatchDragEvent', { type, x: x + 5, y: y + 5, data });
+        await row(file).waitFor();
+    }
+    assert.deepEqual(await fileNames(page), ['sales01.json', 'parts01.json']);
+});
+
+estateTest('the editor wraps long lines', async ({ page, row }) => {
+    await row('edge.sql').getByRole('button', { name: 'Edit' }).click();
+    assert.ok(await page.getByLabel('Text of edge.sql').evaluate((editor) => editor.scrollWidth <= editor.clientWidth));
+});
+
+estateTest('the map and the diagrams fit their frames at 1280 pixels', async ({ page, press }) => {
+    const overflows = () => page.locator('.frame').evaluateAll((frames) => frames.map((frame) => frame.scrollWidth > frame.clientWidth));
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await press('Try the fix');
+    await page.locator('.hop').first().click();
+    await page.locator('dialog .drawing svg').waitFor();
+    assert.deepEqual(await overflows(), [false, false]);
+    await press('Edit a copy of these routes');
+    await page.getByText('Diagram of the steps').click();
+    await page.locator('.drawing svg').waitFor();
+    assert.deepEqual(await overflows(), [false]);
 });

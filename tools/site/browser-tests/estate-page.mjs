@@ -39,6 +39,11 @@ export function estateActions(page) {
             await row(basename(names[0])).waitFor();
             await settled();
         },
+        addServer: async (name) => {
+            await press('Add this server');
+            await page.getByRole('dialog').getByLabel('Choose files').setInputFiles(join(folder, name));
+            await page.getByRole('dialog').waitFor({ state: 'detached' });
+        },
         paste: (text) =>
             page.getByLabel('Paste an export').evaluate((box, pasted) => {
                 const clipboardData = new DataTransfer();

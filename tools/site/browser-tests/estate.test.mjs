@@ -153,7 +153,7 @@ estateTest('a pasted grid needs headers, and then a choice of service', async ({
     assert.match(await page.getByRole('alert').textContent(), /headers/iu);
     await press('Clear all');
     await paste(`name\tremote_service_name\tbroker_instance\tlifetime\taddress\tmirror_address\r\n${route}`);
-    await press('Stock from MyDatabase');
+    await press('Stock from (unnamed)');
     await page.locator('.server.unknown', { hasText: 'depot' }).waitFor();
 });
 

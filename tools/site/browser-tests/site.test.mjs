@@ -222,6 +222,7 @@ test('without script a page says what the case permits, and shows its scenario',
     const { page, close } = await open('', { javaScriptEnabled: false });
     const text = await page.locator('ssbroute-case').textContent();
     assert.match(text, /Permitted: Delayed\./);
+    assert.match(text, /Enable JavaScript/);
     assert.match(text, /Contested: Dropped, if absent-service-outgoing is drop\./);
     assert.match(await page.locator('details.scenario code').textContent(), /"to_service_name": "orderparts"/);
     await close();
@@ -273,5 +274,34 @@ test('the search finds what one has read elsewhere, without network', options, a
         assert.ok(await found.isVisible(), words);
     }
     assert.deepEqual(foreign, []);
+    await close();
+});
+
+test("the playground's link for a rule or a reading opens its entry", options, async () => {
+    const { page, goTo, close } = await open('');
+    for (const id of ['MATCH-2', 'dynamic-routing-order']) {
+        await goTo('playground/#case=errata/c-10/outgoing-local-service');
+        await page.getByRole('button', { name: id, exact: true }).first().click();
+        await page.getByRole('link', { name: `Code, cases and tests for ${id}` }).click();
+        await page.locator(':is(h2, h3):target', { hasText: id }).waitFor();
+    }
+    await close();
+});
+
+test('a case that is loading does not ask for JavaScript', options, async () => {
+    const { page, close } = await openPage(browser, server.origin);
+    await page.route('**/ssbroute.wasm', () => undefined);
+    await page.goto(`${server.origin}/`, { waitUntil: 'domcontentloaded' });
+    const text = await page.locator('ssbroute-case').innerText();
+    assert.match(text, /Permitted: Delayed\./u);
+    assert.doesNotMatch(text, /Enable JavaScript/u);
+    await close();
+});
+
+test('the diagrams of cases fit their frames at 1280 pixels', options, async () => {
+    const { page, close } = await open('specification/finding-matching-routes/', { viewport: { width: 1280, height: 800 } });
+    await run(page);
+    const overflows = await page.locator('.case-picture').evaluateAll((frames) => frames.map((frame) => frame.scrollWidth > frame.clientWidth));
+    assert.deepEqual(new Set(overflows), new Set([false]));
     await close();
 });
