@@ -2,9 +2,9 @@
 import { html } from './html.mjs';
 
 const grades = {
-    verified: ['✓ Verified fix', 'Checked against the routing model and your files, not on a server.'],
-    'needs-a-value': ['✎ Needs a value', 'Commented out in the script until you fill in the value.'],
-    'your-decision': ['! Your decision', 'Commented out in the script. Review the consequence first.'],
+    verified: ['✓ Verified fix', 'Checked against the routing model and your input, not on a server.'],
+    'needs-a-value': ['✎ Needs a value', 'Not applied until you supply the value.'],
+    'your-decision': ['! Your decision', 'Not applied automatically. Review the consequence first.'],
 };
 
 export const hasVerifiedFix = ({ fix }) => fix?.grade === 'verified';
