@@ -90,7 +90,8 @@ public:
         for (auto& input : inputs_) input.is_given_for_a_server = taken_.contains(identity_of(*input.source));
     }
 
-    Expected<std::vector<InputFile>> select(std::set<Source const*> const& related) {
+    // `has_followers`: another group has files that a script of this one may include.
+    Expected<std::vector<InputFile>> select(std::set<Source const*> const& related, bool has_followers) {
         for (auto& input : inputs_) input.is_unrelated = !related.contains(input.source);
         for (auto& input : inputs_)
             if (is_project_file(input.source->name)) read_once(input, &InputSelector::load);
@@ -98,7 +99,7 @@ public:
         for (auto& input : inputs_)
             if (std::holds_alternative<std::monostate>(input.content))
                 read_once(input, &InputSelector::parse);
-        find_included_scripts();
+        find_included_scripts(has_followers || inputs_.size() > 1);
         skip_members();
         if (auto fault = require_input()) return tl::unexpected(std::move(*fault));
         report_unpublished();
@@ -158,11 +159,11 @@ private:
         return script && has_broker_statement(script->text);
     }
 
-    void find_included_scripts() {
+    void find_included_scripts(bool has_other_files) {
         auto variables = initial_variables(options_);
         for (auto& input : inputs_) {
             auto const* script = std::get_if<ScriptText>(&input.content);
-            if (script == nullptr || (inputs_.size() == 1 && !input.is_unrelated)) continue;
+            if (script == nullptr || (!has_other_files && !input.is_unrelated)) continue;
             add_members(input,
                         included_by({input.source->name, script->text}, variables, files_.as_sqlcmd()));
         }
@@ -330,6 +331,9 @@ Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> con
     std::vector<InputGroup> groups(sources.size());
     // The named groups come first, because a file without a server follows its project or including script.
     Owners named_owners;
+    bool const has_unnamed_files =
+        std::any_of(sources.begin(), sources.end(),
+                    [](InstanceSources const& one) { return !is_named(one) && !one.sources.empty(); });
     for (bool const has_name : {true, false})
         for (std::size_t i = 0; i < sources.size(); ++i) {
             auto const& instance = sources[i];
@@ -337,7 +341,7 @@ Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> con
             InputSelector selector(instance,
                                    has_name ? std::set<FileIdentity>() : files_of_named_servers(sources),
                                    has_name ? Owners() : named_owners, files, options, reported);
-            auto inputs = selector.select(related);
+            auto inputs = selector.select(related, has_name && has_unnamed_files);
             if (!inputs) return tl::unexpected(std::move(inputs.error()));
             if (has_name) selector.add_owners_to(named_owners);
             groups[i] = {has_name ? instance.name : "", instance.is_live, std::move(*inputs)};
