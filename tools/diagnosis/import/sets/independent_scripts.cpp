@@ -100,7 +100,8 @@ void reconcile_independent_scripts(std::vector<FolderScript> const& scripts, Ser
     }
     if (excused.empty()) return;
     for (auto& one : reported)
-        if (excused.contains(place_key(one.place)) && one.message.find("already exists") != std::string::npos)
+        if (excused.contains(place_key(one.place)) &&
+            (one.kind == RemarkKind::database_exists || one.kind == RemarkKind::object_exists))
             one.severity = Severity::note;
 }
 

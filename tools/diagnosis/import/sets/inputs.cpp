@@ -16,6 +16,7 @@
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/sets/default_database.hpp"
 #include "diagnosis/import/sets/moved_scripts.hpp"
+#include "diagnosis/import/tsql/statement.hpp"
 #include "diagnosis/model/fix_script.hpp"
 #include "model/ascii.hpp"
 
@@ -318,9 +319,10 @@ std::set<FileIdentity> files_of_named_servers(std::vector<InstanceSources> const
 }  // namespace
 
 ScriptVariables initial_variables(ImportOptions const& options) {
-    ScriptVariables variables(options.variables.begin(), options.variables.end());
+    ScriptVariables variables;
+    for (auto const& [name, value] : options.variables) variables.emplace(name, without_markers(value));
     // The scripts of a database project use it without defining it.
-    if (options.database) variables.emplace("DatabaseName", *options.database);
+    if (options.database) variables.emplace("DatabaseName", without_markers(*options.database));
     return variables;
 }
 

@@ -65,7 +65,7 @@ std::optional<TextType> ExpressionBuilder::text_type(Node const& type, std::size
     if (parts.find(Kind::sysname_type) != nullptr) return TextType{sysname_length};
     bool const is_padded = parts.find(Kind::padded_type) != nullptr;
     if (!is_padded && parts.find(Kind::varying_type) == nullptr) return std::nullopt;
-    if (parts.find(Kind::max_length) != nullptr) return TextType();
+    if (parts.find(Kind::unlimited) != nullptr) return TextType();
     auto const* const number = parts.find(Kind::number);
     auto const length =
         number != nullptr ? parse_whole_number<std::size_t>(source_.text(*number)) : default_length;

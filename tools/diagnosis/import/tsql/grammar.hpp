@@ -304,7 +304,7 @@ struct padded_name : sor<system_name<"CHAR">, system_name<"NCHAR">, system_name<
 struct varying_name
     : sor<system_name<"NVARCHAR">, system_name<"VARCHAR">, seq<padded_name, word<"VARYING">>> {};
 struct type_length
-    : seq<open_parenthesis, sor<number, node<Kind::max_length, word<"MAX">>>, close_parenthesis> {};
+    : seq<open_parenthesis, sor<number, node<Kind::unlimited, word<"MAX">>>, close_parenthesis> {};
 struct character_type
     : seq<opt<system_name<"SYS">, period>,
           sor<node<Kind::sysname_type, system_name<"SYSNAME">>,

@@ -156,7 +156,6 @@ private:
     // --- statements ---
 
     void change_catalog();
-    void apply(Statement const& statement, bool is_settled);
     void check_references() {
         if (paths_.doubt() == nullptr) report(session_.missing_references(*statement_));
     }
@@ -540,6 +539,12 @@ void Interpreter::change_catalog() {
     auto const is_settled = [&](Change const& change) {
         return paths_.doubt() != nullptr && !start_.is_dry_run && runs_if({.due = change});
     };
+    auto const apply = [&](Statement const& statement, bool is_certain) {
+        auto result = session_.apply(statement, is_certain);
+        if (report(std::move(result.complaints)))
+            for (auto const& change : changes) teardown_.add(session_.server(), change);
+        if (result.may_fail) may_fail(*result.may_fail);
+    };
     if (changes.size() == 1) return apply(*statement_, is_settled(changes.front()));
     // The options of one ALTER DATABASE are settled separately.
     std::vector<Statement> settled;
@@ -554,14 +559,6 @@ void Interpreter::change_catalog() {
         }
     apply(*statement_, false);
     for (auto const& one : settled) apply(one, true);
-}
-
-void Interpreter::apply(Statement const& statement, bool is_settled) {
-    auto const changes = changes_of(statement, scope().database);
-    auto result = session_.apply(statement, is_settled);
-    if (report(std::move(result.complaints)))
-        for (auto const& change : changes) teardown_.add(session_.server(), change);
-    if (result.may_fail) may_fail(*result.may_fail);
 }
 
 std::shared_ptr<Sender> Interpreter::define_sender(DropSender const& name) {
@@ -851,6 +848,7 @@ Truth Interpreter::truth(Condition const& condition, If const* statement) {
 }
 
 bool Interpreter::runs_if(Supposition const& supposition) {
+    if (paths_.doubt() == nullptr) return true;
     return depends_only_on_conditions() &&
            std::all_of(open_conditions_.begin(), open_conditions_.end(), [&](OpenCondition const& one) {
                return one.condition != nullptr &&

@@ -34,9 +34,11 @@ public:
         return std::move(changes_);
     }
 
-    // Empty if the name is missing or only known at run time.
+    // Empty if the name is missing or only known at run time. A final `$` begins a SQLCMD variable.
     [[nodiscard]] std::string name(Node const& node) const {
-        return node.kind == Kind::name ? known_name(source_.name(node).text) : "";
+        return node.kind == Kind::name && !source_.text(node).ends_with('$')
+                   ? known_name(source_.name(node).text)
+                   : "";
     }
 
     [[nodiscard]] Change queue(Node const& qualified_name, Aspect aspect) const {

@@ -42,10 +42,6 @@ ScriptResult run_script(Source const& source, ScriptStart const& start, Servers&
     });
     if (has_mention) servers.broker_files().insert(files.begin(), files.end());
     auto result = interpret(source.name, std::move(script), start, servers);
-    for (auto const& one : result.reported)
-        if (one.kind == RemarkKind::undecodable && !result.refusal)
-            result.refusal = Error{one.place.file == source.name ? "" : one.place.file,
-                                   "line " + std::to_string(one.place.line) + ": " + std::string(not_utf_8)};
     if (!has_statement) excuse(result.reported, start);
     // One of our own scripts may have every statement commented out.
     result.concerns_routing |= source.text.starts_with(sql::signature);

@@ -221,6 +221,7 @@ private:
             }
             if (auto* const assignment = std::get_if<Assignment>(&one.what))
                 for (auto& operand : assignment->value.operands) operand.kind = Operand::Kind::other;
+            if (auto* const queue = std::get_if<AlterQueue>(&one.what)) queue->queue.name = unknown_text;
             if (auto* const module = std::get_if<Module>(&one.what)) module->statements.clear();
             if (std::holds_alternative<BeginDialog>(one.what) ||
                 std::holds_alternative<CreateEventNotification>(one.what))

@@ -33,8 +33,8 @@ enum class Kind : std::uint8_t {
     sysname_type,
     varying_type,
     padded_type,
-    max_length,
-    function,  // the name of a `text_function`
+    unlimited,  // (max)
+    function,   // the name of a `text_function`
     server_name,
     one_row,            // TOP 1
     identifier_of,      // a query for service_broker_guid alone

@@ -194,6 +194,12 @@ TEST(ConditionalDrop, IsInDoubtUnderAnyOtherCondition) {
         EXPECT_EQ(after_drop_if(condition), "?") << condition;
 }
 
+TEST(ConditionalDrop, IsCertainOnceAllPathsHaveMerged) {
+    EXPECT_EQ(
+        after_drop_if("RAND() > 0.5 SET NOEXEC ON ELSE BEGIN SET NOEXEC OFF DROP PROCEDURE Old END IF 1 = 0"),
+        "");
+}
+
 std::string after_enabling(std::string const& branch) {
     return verdicts_after(
         "IF RAND() > 0.5 ALTER DATABASE Books SET DISABLE_BROKER\n"
@@ -269,6 +275,10 @@ TEST(LostCharacter, IsRefusedInAMentionAndInTheNameOfAChangedDatabase) {
           "USE [B\xFCro] ALTER DATABASE CURRENT SET READ_ONLY",
           "RESTORE DATABASE \xC9\x63ole FROM DISK = 'a'", "EXEC sp_detach_db 'B\xFCro'"})
         EXPECT_EQ(with_other_file(script), "refused") << testing::PrintToString(script);
+}
+
+TEST(UndefinedVariable, MakesTheNameThatItEndsUnknown) {
+    EXPECT_EQ(verdicts_after("RESTORE DATABASE Bo$(rest) FROM DISK = 'a'")[1], '?');
 }
 
 TEST(Marker, CannotBeWrittenInAScript) {
