@@ -311,8 +311,10 @@ std::optional<Error> Importer::read(InputFile& input, InputGroup const& group, S
     if (unreadable_.add(*input.source, script, files_)) return std::nullopt;
     // Independent scripts often begin by creating the same database. The statements after it still run.
     for (auto& one : script.reported)
-        if ((project != nullptr || !current().folder.empty()) && one.kind == RemarkKind::database_exists)
-            one = {one.place, Severity::warning, one.message, one.certainty, true};
+        if ((project != nullptr || !current().folder.empty()) && one.kind == RemarkKind::database_exists) {
+            one.severity = Severity::warning;
+            one.is_advisory = true;
+        }
     if (input.is_unrelated)
         std::erase_if(script.reported, [](auto const& one) { return !one.is_missing_include; });
     report(std::exchange(script.reported, {}));

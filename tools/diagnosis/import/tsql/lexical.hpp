@@ -93,8 +93,13 @@ struct ascii_blanks {
     }
 };
 
+/// A quick test that no comment and no other space follows, which is the usual case.
+struct plain_ascii : pegtl::ranges<'!', ',', '0', '~'> {};
+
 /// What stands between two tokens. Every token takes what is behind it.
-struct _ : seq<ascii_blanks, star<sor<space, line_comment, block_comment, lost_code>, ascii_blanks>> {};
+struct _ : seq<ascii_blanks,
+               star<not_at<plain_ascii>, sor<space, line_comment, block_comment, lost_code>, ascii_blanks>> {
+};
 /// The same before the name of a database, which may begin with lost characters or have no others.
 struct before_name : seq<opt<lost_code>, ascii_blanks, sor<at<lost_character>, _>> {};
 
