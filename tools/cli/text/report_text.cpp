@@ -372,7 +372,9 @@ std::string result_line(conformance::Tally const& tally, conformance::ReadingPro
 std::string report_text(Report const& report, Summary const& summary) {
     auto const& tally = summary.tally;
     bool const is_brief = is_unfinished_router(report, summary);
-    std::size_t const most_shown = is_brief ? 3 : 20;
+    bool const has_reduced_timeline =
+        report.suite == conformance::Suite::timelines && summary.smallest_failure;
+    std::size_t const most_shown = is_brief || has_reduced_timeline ? 3 : 20;
     auto text = opening_text(report, summary, styled);
     for (auto const& check : report.checks)
         if (check.held == conformance::Held::no)
