@@ -70,7 +70,7 @@ TEST(OtherCodePage, IsRefusedInOurJsonWhichMayHaveARealReplacementCharacter) {
 TEST(ReplacementCharacter, InValidUtf8GetsNoAdviceToSaveAsUtf8) {
     auto const is_explained =
         ElementsAre(testing::AllOf(HasSubstr("U+FFFD"), testing::Not(HasSubstr("UTF-8"))));
-    EXPECT_THAT(routed_after(":connect \uFFFD"), is_explained);
+    EXPECT_THAT(routed_after("DROP ROUTE [\uFFFD]"), is_explained);
     EXPECT_THAT(routed_in_yard("a.csv", "db,name,service_id\nYard,Kr\uFFFDne,1\n"), is_explained);
     EXPECT_THAT(routed_in_yard("a.csv", "db,name\uFFFD,service_id\nYard,Crane,1\n"), is_explained);
     EXPECT_THAT(routed_in_yard("a.sqlproj",

@@ -594,7 +594,9 @@ void Importer::add_script(ScriptResult script, std::string const& server, std::s
         for (auto const& database : used.take_renewed())
             if (!is_beside_queue())
                 renewals_[ascii::lower(name)][database] = {result_.messages.size(), known_as(source.file)};
-        bool const is_assumed = has_no_name && ascii::equal_without_case(name, server);
+        // `:connect` can name the server that files without a name go to.
+        bool const is_confirmed = script.names_its_servers && assignment_.candidates.size() <= 1;
+        bool const is_assumed = has_no_name && !is_confirmed && ascii::equal_without_case(name, server);
         source.is_by_default = source.is_by_default || is_assumed;
         auto attempts = used.take_attempts();
         assumed_.add_script(source, is_assumed, script, attempts, used);

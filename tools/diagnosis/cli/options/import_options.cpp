@@ -11,6 +11,7 @@
 #include "cli/text/output.hpp"
 #include "diagnosis/api/system_clock.hpp"
 #include "diagnosis/cli/text/remark_summary.hpp"
+#include "diagnosis/import/catalog/servers.hpp"
 #include "diagnosis/import/files/disk.hpp"
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
@@ -211,7 +212,7 @@ Expected<std::vector<formats::InstanceSources>> ImportOptions::sources() const {
             Error{"FILE", "no input; give a file or folder, --instance NAME=FILE, or --server SERVER"});
     SourceGroups groups(exclusions);
     for (auto const& path : files)
-        if (auto fault = groups.add(std::string(local_instance), path))
+        if (auto fault = groups.add(std::string(formats::local_server), path))
             return tl::unexpected(std::move(*fault));
     for (auto const& text : files_of_instances) {
         auto const named = name_and_value("--instance", text, "NAME=FILE");

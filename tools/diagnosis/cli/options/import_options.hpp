@@ -14,9 +14,6 @@
 
 namespace ssbroute::cli {
 
-/// The instance that files are of where nothing says so: the one that sqlcmd connects to by itself.
-inline constexpr std::string_view local_instance = "(local)";
-
 /// `FILE...`, `--instance`, `--server` and its options, `-v`, `--database`, `--now`, `--lenient`,
 /// `--exclude`.
 struct ImportOptions {

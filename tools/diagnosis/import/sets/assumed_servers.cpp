@@ -84,10 +84,10 @@ void AssumedServers::add_script(ImportedSource const& source, bool is_assumed, S
             evidence.has_database_list && one.server == server.name() && origin &&
             is_user_database(*origin) && !evidence.files.contains(*origin))
             evidence.add(*origin, source.file, true);
-    if (script.concerns_routing) server.facts().unnamed_scripts.push_back(source.file);
-    if (script.concerns_routing && script.has_connect)
-        server.facts().reconnecting_scripts.push_back(source.file);
-    if (script.concerns_routing) evidence.assumed_files.push_back(std::move(changes));
+    if (!script.concerns_routing) return;
+    server.facts().unnamed_scripts.push_back(source.file);
+    if (script.has_connect) server.facts().reconnecting_scripts.push_back(source.file);
+    evidence.assumed_files.push_back(std::move(changes));
 }
 
 // Earlier releases saved no describing files, so the places of databases and services stand in for them.

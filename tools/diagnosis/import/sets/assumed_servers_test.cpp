@@ -52,6 +52,7 @@ TEST(TwoDatabases, ShareAServerIfOneFileHasBothOrTheirFilesNameIt) {
     EXPECT_TRUE(are_together({services_of("East"), services_of("West"), both}));
     EXPECT_TRUE(are_together({services_of("East", "A"), services_of("West", "A"), services_of("North")}));
     EXPECT_TRUE(are_together({services_of("East"), services_of("West")}, "A"));
+    EXPECT_TRUE(are_together({services_of("East", "A"), script_for("West", ":connect A")}));
     EXPECT_TRUE(
         are_together({{"all.sql", script_for("East").text + script_for("West").text}, script_for("North")}));
 }
@@ -97,6 +98,15 @@ TEST(ServerQuestion, ListsOnlyTheFilesThatNameNoServer) {
                 ElementsAre("East.sql"));
     EXPECT_THAT(asked_about({{"main.sql", ":r East.sql"}, script_for("East"), script_for("West")}),
                 ElementsAre("main.sql", "West.sql"));
+}
+
+TEST(ServerQuestion, IsNotAskedAboutAScriptThatBeginsWithConnect) {
+    EXPECT_THAT(asked_about({services_of("East", "A"), script_for("West", ":connect A")}), IsEmpty());
+    EXPECT_THAT(asked_about({services_of("East", "A"), script_for("West", ":connect (local)")}),
+                ElementsAre("West.sql"));
+    EXPECT_THAT(
+        asked_about({services_of("East", "A"), script_for("East", "CREATE DATABASE West\nGO\n:connect A")}),
+        ElementsAre("East.sql"));
 }
 
 TEST(ServerQuestion, IsNotAskedAboutOneDatabase) {

@@ -29,7 +29,7 @@ bool UnreadableFiles::add(Source const& source, ScriptResult const& script, File
         suggests_exclusion_ = suggests_exclusion_ || has_other_input_ || one.place.file != source.name;
         add(source, files.lost_character_error(one.place));
     }
-    if (script.refusal && !is_undecodable) add(source, in_source(source, *script.refusal));
+    if (script.refusal) add(source, in_source(source, *script.refusal));
     return is_undecodable || script.refusal;
 }
 

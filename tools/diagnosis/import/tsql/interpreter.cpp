@@ -324,7 +324,8 @@ ScriptResult Interpreter::run(std::string const& file, Script script) && {
             session_.take_definitions(),
             session_.take_attempts(),
             is_setup_,
-            has_connect_};
+            has_connect_,
+            has_connect_ && !session_.uses_start_server()};
 }
 
 std::string const& Interpreter::server_of(Connection const& connection) const {
@@ -338,7 +339,7 @@ void Interpreter::connect(Connection const& connection) {
     else if (!is_start_server(connection))
         servers_.binding().use(connection.server, connection.place);
     has_connect_ = true;
-    session_.connect(server_of(connection));
+    session_.connect(server_of(connection), !is_start_server(connection));
     new_database_.clear();
 }
 

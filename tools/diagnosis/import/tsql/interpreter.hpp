@@ -96,6 +96,8 @@ struct ScriptResult {
     /// It creates or enables a Service Broker object, or has a dialog.
     bool is_setup = false;
     bool has_connect = false;
+    /// `:connect` names the server of every statement.
+    bool names_its_servers = false;
 };
 
 /// Executes a script in UTF-8, statement by statement.

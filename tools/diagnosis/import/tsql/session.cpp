@@ -89,11 +89,12 @@ bool is_unspecific(Change const& change) {
 
 Session::Session(ScriptStart const& start, Servers& servers, Paths& paths, Work& work, Remarks& remarks)
     : start_(start), servers_(servers), paths_(paths), work_(work), remarks_(remarks) {
-    connect(start.server);
+    connect(start.server, false);
 }
 
-void Session::connect(std::string server) {
+void Session::connect(std::string server, bool is_named) {
     disconnect();
+    is_server_named_ = is_named;
     server_name_ = std::move(server);
     auto const database = start_.database_on ? start_.database_on(server_name_) : start_.database;
     paths_.current() = {{database.value_or(std::string(unnamed_database))}};
@@ -107,6 +108,7 @@ void Session::disconnect() {
 }
 
 Server& Session::server() {
+    uses_start_server_ = uses_start_server_ || !is_server_named_;
     auto& result = servers_.named(server_name_);
     auto const& database = scope().database;
     if (!database.empty() && database != unnamed_database && !result.is_dropped(database))

@@ -26,13 +26,15 @@ public:
     Session(ScriptStart const& start, Servers& servers, Paths& paths, Work& work, Remarks& remarks);
 
     /// Ends the current connection and starts another.
-    void connect(std::string server);
+    void connect(std::string server, bool is_named);
     /// Puts the changes of an open transaction in doubt.
     void disconnect();
 
     [[nodiscard]] std::string const& server_name() const { return server_name_; }
     /// The server is added to the result on first use.
     Server& server();
+    /// Whether `server` was called on a connection that no `:connect` named.
+    [[nodiscard]] bool uses_start_server() const { return uses_start_server_; }
     [[nodiscard]] Scope& scope() { return paths_.current().scope; }
     /// `has_failed` says whether a statement may have failed recently.
     [[nodiscard]] SessionState state(bool has_failed);
@@ -106,6 +108,8 @@ private:
     Work& work_;
     Remarks& remarks_;
     std::string server_name_;
+    bool is_server_named_ = false;
+    bool uses_start_server_ = false;
     std::size_t doubted_ = 0;
     std::vector<Definition> definitions_;
     Changes attempts_;  // of a dry run
