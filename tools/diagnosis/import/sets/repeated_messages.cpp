@@ -31,12 +31,13 @@ RowDetails details_of(ImportedMessage const& row, unsigned omitted = 0) {
             (omitted & 8U) == 0 && row.dialog.enqueue_time};
 }
 
-// The rows with a status come first, then the oldest, then those of the largest file.
+// The rows with a status come first, then the oldest, then those of the largest file. The order of
+// the files has no effect.
 void sort_by_importance(WaitingRows& rows, std::string_view largest) {
     auto const rank = [&](ImportedMessage const* row) {
         auto const& time = row->dialog.enqueue_time;
         return std::tuple(row->transmission_status.value_or("").empty(), !time, time,
-                          row->place.file != largest);
+                          row->place.file != largest, std::string_view(row->place.file));
     };
     std::stable_sort(rows.begin(), rows.end(),
                      [&](auto const* a, auto const* b) { return rank(a) < rank(b); });
