@@ -119,7 +119,7 @@ private:
 
     // The condition of an enclosing IF that could not be evaluated.
     struct OpenCondition {
-        // Null if it reads no catalog, or if something else can also skip the branch.
+        // Null if it cannot make a statement certain.
         Condition const* condition = nullptr;
         Scope scope = {};
         bool holds = true;        // false in the later branches
@@ -882,11 +882,14 @@ void Interpreter::run_branches(If const& one, Goal end) {
         Doubt const cause{branch.condition.place, "IF " + shortened(shown(branch.condition.text))};
         bool const can_settle = branch.reads.catalog && depends_only_on_conditions();
         open_conditions_.push_back(can_settle ? OpenCondition{&branch.condition, scope()} : OpenCondition());
+        auto const changes = session_.count_changes();
         perhaps(cause, [&] {
             open_conditions_.back().waiting = paths_.count_waiting();
             run(branch.statements);
             paths_.jump(end, cause);
         });
+        // The later branches would see the changes of this one, and overwrite them.
+        if (session_.count_changes() != changes) open_conditions_.back().condition = nullptr;
         open_conditions_.back().holds = false;
         open_conditions_.back().waiting = paths_.count_waiting();
     }

@@ -191,6 +191,7 @@ Session::Result Session::apply(Statement const& statement, bool is_settled) {
     auto const any_change = [&](auto const& test) {
         return std::any_of(changes.begin(), changes.end(), test);
     };
+    if (is_settled) ++settled_;
     auto const* cause = is_settled ? nullptr : paths_.doubt();
     if (cause == nullptr && scope().database.empty() &&
         any_change([](Change const& one) { return one.database.empty(); }))

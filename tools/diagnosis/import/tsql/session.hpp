@@ -79,6 +79,8 @@ public:
 
     /// How many statements could not be applied so far.
     [[nodiscard]] std::size_t count_doubted() const { return doubted_; }
+    /// The same, plus the settled ones.
+    [[nodiscard]] std::size_t count_changes() const { return doubted_ + settled_; }
     std::vector<Definition> take_definitions() { return std::move(definitions_); }
     Changes take_attempts() { return std::move(attempts_); }
 
@@ -111,6 +113,7 @@ private:
     bool is_server_named_ = false;
     bool uses_start_server_ = false;
     std::size_t doubted_ = 0;
+    std::size_t settled_ = 0;
     std::vector<Definition> definitions_;
     Changes attempts_;  // of a dry run
     // The effects of the statements that ran in a transaction.

@@ -221,6 +221,14 @@ TEST(TestedSetting, IsKnownAfterABranchThatChangesIt) {
     EXPECT_EQ(after_enabling(enable + "ALTER DATABASE Books SET DISABLE_BROKER"), "+?+");
 }
 
+TEST(TestedSetting, DoesNotDecideTheOtherBranch) {
+    std::string const enable = "ALTER DATABASE Books SET ENABLE_BROKER END ELSE BEGIN ";
+    EXPECT_EQ(after_enabling(enable + "DROP ROUTE Out"), "++?");
+    EXPECT_EQ(after_enabling(enable + "ALTER DATABASE Books SET DISABLE_BROKER"), "+?+");
+    EXPECT_EQ(after_enabling("IF RAND() > 0.5 " + enable + "ALTER DATABASE Books SET DISABLE_BROKER"), "+?+");
+    EXPECT_EQ(after_enabling("PRINT 1 END ELSE BEGIN ALTER DATABASE Books SET DISABLE_BROKER"), "+-+");
+}
+
 TEST(ServerNameGuard, IsNotAssumedToPassForAnotherExportedName) {
     auto const import = import_of({{"s.sql", working_setup}});
     auto const after_guard = [&](std::string const& exported, std::string const& condition) {
