@@ -80,7 +80,7 @@ export function WhichServer({ estate, question: { files: names, reason }, onChan
     const hosts = groups.map(({ host }) => host);
     return html`<div class="headline">
         <h2>Which server does each file belong to?</h2>
-        <p>${reason}.</p>
+        <p>${reason.startsWith('this ') ? names[0] : 'Reason'}: ${reason}.</p>
         <form class="stack hosts" onSubmit=${formHandler((form) => assign(({ path }) => form.get(path)))}>
             <p>Enter the host name that routes use for each server. Fixes use these names.</p>
             <${Paged} items=${groups} size=${6}>${({ path }) => html`<div key=${path}>${hostField(`Host of ${path}`, path)}</div>`}<//>
