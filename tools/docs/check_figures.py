@@ -25,12 +25,13 @@ def claims(program: str) -> list[str]:
 
     golden, files = lines("cases", "--no-derived"), rule_files()
     transcribed = sum('"transcribes":' in case for case in golden)
+    timelines = ("conform", "--list", "--timelines")
     size = round(sum(text.count("\n") for text in files), -1)
     return [
         f"{NUMBERS[len(files)]} files of rules, about {size} lines",
         f"{entries('routing.md')} rules and {entries('readings.md')} readings",
         f"{len(golden)} decisions ({len(lines('conform', '--list')):,} with derived and deduplication cases)",
-        f"{len(lines('conform', '--list', '--timelines', '--no-derived'))} timelines",
+        f"{len(lines(*timelines, '--no-derived'))} timelines ({len(lines(*timelines)):,} with derived ones)",
         f"{transcribed} decisions are transcribed",
     ]
 
