@@ -52,6 +52,16 @@ std::optional<bool> compare_operands(std::string_view condition) {
     return ascii::equal_without_case(left, right) == (condition[at] == '=');
 }
 
+// The path in a lowercase condition that is only `exists('path')`.
+std::optional<std::string_view> tested_path(std::string_view condition) {
+    auto const begin = condition.find('\'');
+    auto const end = condition.rfind('\'');
+    if (std::count(condition.begin(), condition.end(), '\'') != 2) return std::nullopt;
+    auto rest = std::string(condition.substr(0, begin)).append(condition.substr(end + 1));
+    std::erase(rest, ' ');
+    return rest == "exists()" ? std::optional(condition.substr(begin + 1, end - begin - 1)) : std::nullopt;
+}
+
 // The build tools' own files define nothing of the database.
 bool is_tool_import(pugi::xml_node import) {
     auto const path = ascii::lower(import.attribute("Project").value());
@@ -154,8 +164,9 @@ private:
             condition + ' ' + ascii::lower(import.parent().attribute("Condition").value());
         bool const is_optional = has_phrase(conditions, "exists") && !has_phrase(conditions, "or") &&
                                  conditions.find("!exists") == std::string::npos;
-        // Such a condition holds whenever there is a file to read.
-        if (ascii::equal_without_case(trimmed(condition), "exists('" + written + "')"))
+        // A test for the imported file itself holds whenever there is a file to read.
+        if (auto const tested = tested_path(condition);
+            tested && paths::key(import_path(import, *tested)) == paths::key(relative_path))
             import.remove_attribute("Condition");
         auto const doubt = doubt_on(import);
         std::vector const itself = {pattern};

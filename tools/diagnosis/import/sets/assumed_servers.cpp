@@ -61,15 +61,15 @@ void AssumedServers::add_export(std::string const& file, bool is_assumed, Server
 void AssumedServers::add_script(ImportedSource const& source, bool is_assumed, ScriptResult const& script,
                                 Changes const& attempts, Server& server) {
     auto& evidence = servers_[server.name()];
-    AssumedFile changes{source.file, true};
+    AssumedFile changes{source.file, true, {}, source.servers};
     std::set<std::string, LessWithoutCase> described;
     // After :connect, a script may be on another server than before.
     bool const may_span_servers = is_assumed && script.has_connect;
     for (auto const& change : attempts) {
         auto const& database = change.database;
-        if (!script.has_connect) changes.databases.insert(database);
+        changes.databases.insert(database);
         if (change.action != Action::adds || database.empty() || database == unnamed_database) continue;
-        if (change.aspect == Aspect::database || script.has_connect) evidence.scripted.insert(database);
+        if (change.aspect == Aspect::database || !is_assumed) evidence.scripted.insert(database);
         bool const counts_service =
             evidence.files.contains(database) ? !may_span_servers : !is_system_database(database);
         if (change.aspect == Aspect::database || (change.aspect == Aspect::service && counts_service))
@@ -131,6 +131,7 @@ std::optional<ServerQuestion> AssumedServers::required_names(ServerAssignment co
                 if (!is_user_database(database) || (file.is_script ? is_known : !checks_exports)) continue;
                 for (auto const& other : servers.all()) {
                     if (other.name() == own || !other.has_database(database) ||
+                        diagnosis::is_one_of(other.name(), file.servers) ||
                         !connected.contains(ascii::lower(other.name())))
                         continue;
                     if (question.files.empty())

@@ -34,8 +34,10 @@ private:
     struct AssumedFile {
         std::string name;
         bool is_script = false;
-        // Those that an export has, or that a script changes. A script with :connect lists none.
+        // Those that an export has, or that a script changes.
         std::set<std::string, LessWithoutCase> databases = {};
+        // The servers of a script. It keeps them apart on purpose.
+        std::vector<std::string> servers = {};
     };
 
     struct Evidence {
@@ -43,7 +45,7 @@ private:
         // As in ServerFacts::describing_files.
         std::map<std::string, std::vector<std::string>, LessWithoutCase> files;
         std::set<std::string, LessWithoutCase> exported;
-        // The databases that a script creates, or that a script with :connect adds to.
+        // The databases that a script creates, or that a script with a server name adds to.
         std::set<std::string, LessWithoutCase> scripted;
         bool is_named = false;
         bool has_database_list = false;

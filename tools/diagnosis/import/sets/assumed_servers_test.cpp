@@ -85,6 +85,8 @@ TEST(UnnamedScript, IsRefusedIfItChangesADatabaseThatOnlyAConnectedServerHas) {
         EXPECT_THAT(result.error().question.files, ElementsAre("change.sql"));
         EXPECT_THAT(result.error().question.servers, ElementsAre("A"));
     }
+    EXPECT_FALSE(read({setup, {"both.sql", change.text + "\nGO\n:connect B\nCREATE DATABASE West"}}));
+    EXPECT_TRUE(read({setup, {"both.sql", change.text + "\nGO\n:connect A\nCREATE DATABASE West"}}));
     EXPECT_TRUE(read({setup, change}, "A"));
     EXPECT_TRUE(read({setup, {"own.sql", "CREATE DATABASE East"}, change}));
     EXPECT_TRUE(read({setup, script_for("West")}));

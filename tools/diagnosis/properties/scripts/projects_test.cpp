@@ -98,6 +98,7 @@ TEST(ProjectImport, FollowsItsCondition) {
             enabled + R"(<Import Project="build/site.props" Condition=")" + condition + "\" />", disabled);
     };
     EXPECT_EQ(verdict("Exists('build/site.props')"), "-");
+    EXPECT_EQ(verdict(R"x( exists( '$(MSBuildProjectDirectory)\Build\site.props' ))x"), "-");
     EXPECT_EQ(verdict("'a' == 'b'"), "+");
     EXPECT_EQ(verdict("Exists('other')"), "?");
 }
