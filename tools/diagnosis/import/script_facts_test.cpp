@@ -104,7 +104,8 @@ TEST(ScriptFacts, SurviveJsonAndLaterScriptsUpdateThem) {
     auto const first = run(gate + new_sales + "CREATE ROUTE R WITH ADDRESS = 'LOCAL' " + dialog);
     auto const json = to_line(write_import(first));
     auto const again = parse_json(json).and_then(read_import).value();
-    EXPECT_EQ(again.instances.front().background, first.instances.front().background);
+    EXPECT_EQ(again.instances.front().background.facts, first.instances.front().background.facts);
+    EXPECT_EQ(to_line(write_import(again)), json);
     EXPECT_EQ(again.messages.at(0).dialog, first.messages.at(0).dialog);
 
     auto const later =

@@ -8,6 +8,7 @@
 #include "diagnosis/model/fix_script.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "formats/sql/statements.hpp"
+#include "model/stand_in.hpp"
 #include "test_support/builders.hpp"
 
 namespace ssbroute::sql {
@@ -110,9 +111,10 @@ TEST(FixScript, HandlesAnEndpointThatNoFileGives) {
 }
 
 TEST(FixScript, OnlyCompleteVerifiedFixesExecute) {
-    auto const incomplete = script_for(
-        {CreateMasterKey{"Sales"}, ChangeOwner{"Sales"},
-         CreateRoute{"Sales", test::route("R").to("X").with("00000000-0000-0000-0000-000000000001")}});
+    Route route = test::route("R").to("X");
+    route.broker_instance = stand_in_identifier(1);
+    auto const incomplete =
+        script_for({CreateMasterKey{"Sales"}, ChangeOwner{"Sales"}, CreateRoute{"Sales", route}});
     EXPECT_THAT(incomplete, Not(HasSubstr("00000000-")));
     auto const result = run({broken, incomplete, script_for(repairs(), Grade::needs_value),
                              script_for(repairs(), Grade::your_decision, true), script_for({})});
