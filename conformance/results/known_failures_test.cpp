@@ -268,6 +268,12 @@ TEST(KnownFailures, AnUpdateKeepsLineEndingsAndTheCommentOfAChangedLine) {
               header + "\r\ncrash a/b\t# why\r\n# last\r\nerror a/c\r\n");
 }
 
+TEST(KnownFailures, AnUpdateThatIsNotStrictKeepsTheCommentOfACaseThatIsNowUnsupported) {
+    auto report = report_of_verdicts({{"a/b", Verdict::unsupported}});
+    report.is_strict = false;
+    EXPECT_EQ(updated_text(header + "\nviolates a/b # why\n", report), header + "\nunsupported a/b # why\n");
+}
+
 // A filtered run in which each case shows an answer to expiry-instant.
 Report report_of_answers(std::vector<std::pair<std::string, std::string>> const& answers) {
     Answers const reading = bit(Reading::expiry_instant);

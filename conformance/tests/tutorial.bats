@@ -46,7 +46,6 @@ PYTHON
     PATH=$PWD/bin:$PATH
     cd empty
     block python 1 >adapter.py
-    block json 1 >profile.json
     ln -s "$root/conformance" .
 
     # The adapter that knows nothing, and the one that answers something.

@@ -96,8 +96,13 @@ class LineChecker {
 public:
     // `is_described` selects the cases that the list must describe.
     LineChecker(RunStatus const& run, AnswerComparison const& answers, NamesMissingCase const& is_missing,
-                bool lists_tolerated, std::function<bool(CaseStatus const&)> const& is_described)
-        : run_(run), answers_(answers), is_missing_(is_missing), lists_tolerated_(lists_tolerated) {
+                bool lists_tolerated, bool lists_unsupported,
+                std::function<bool(CaseStatus const&)> const& is_described)
+        : run_(run),
+          answers_(answers),
+          is_missing_(is_missing),
+          lists_tolerated_(lists_tolerated),
+          lists_unsupported_(lists_unsupported) {
         for (std::size_t i = 0; i < run.cases.size(); ++i)
             if (run.cases[i].was_asked && is_described(run.cases[i])) places_.emplace(run.cases[i].id, i);
     }
@@ -128,7 +133,7 @@ public:
 
 private:
     [[nodiscard]] bool needs_line(CaseStatus const& one) const {
-        return TalliedCase{one.verdict}.fails(run_.is_strict) || (lists_tolerated_ && one.is_tolerated());
+        return TalliedCase{one.verdict}.fails(lists_unsupported_) || (lists_tolerated_ && one.is_tolerated());
     }
 
     [[nodiscard]] bool may_hold_in_another_run(CaseStatus const& one, Verdict listed) const {
@@ -143,6 +148,7 @@ private:
     AnswerComparison const& answers_;
     NamesMissingCase const& is_missing_;
     bool lists_tolerated_;
+    bool lists_unsupported_;
     std::map<std::string_view, std::size_t> places_;
 };
 
@@ -209,7 +215,7 @@ ListComparison compare_with_list(RunStatus const& run, KnownFailures const& know
                edition(std::string(one.id)) > listed_edition;
     };
     auto const answers = compare_listed_answers(run, known, entries, is_missing);
-    LineChecker const checker(run, answers, is_missing, lists_tolerated,
+    LineChecker const checker(run, answers, is_missing, lists_tolerated, run.is_strict,
                               [&](CaseStatus const& one) { return !is_new(one) && run.is_required(one); });
 
     ListComparison result;
@@ -264,7 +270,8 @@ std::string updated_list(RunStatus const& run, KnownFailures const& known,
         editor.replace(old->second, header);
 
     auto const earlier_answers = compare_listed_answers(run, known, {known.failures, run.suite}, is_missing);
-    LineChecker const checker(run, earlier_answers, is_missing, true, [](CaseStatus const&) { return true; });
+    LineChecker const checker(run, earlier_answers, is_missing, true, true,
+                              [](CaseStatus const&) { return true; });
     std::vector<KnownFailure> kept;
     for (auto failure : known.failures) {
         if (auto const change = checker.change_to(failure)) {
