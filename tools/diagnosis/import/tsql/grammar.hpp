@@ -850,9 +850,12 @@ struct comparison : node<Kind::comparison, simple_sum,
                          sor<equal, not_equal, node<Kind::like, word<"LIKE">>,
                              node<Kind::not_like, word<"NOT">, word<"LIKE">>, order>,
                          simple_sum> {};
-/// Keeps the variables, tables and catalog functions of a condition that is not understood.
+/// Keeps the variables, strings, negations, tables and catalog functions of a condition that is not
+/// understood.
 struct condition_token
-    : sor<variable, seq<sor<word<"FROM">, word<"JOIN">>, qualified_name>,
+    : sor<variable, string, not_equal, node<Kind::negated, sor<word<"NOT">, seq<equals, word<"0">>>>,
+          seq<word<"SERVERPROPERTY">, at<one<'('>>, enclosed<token>>,
+          seq<sor<word<"FROM">, word<"JOIN">>, qualified_name>,
           node<Kind::object_id, sor<word<"OBJECT_ID">, word<"DB_ID">>, at<one<'('>>>, token> {};
 struct unknown_condition
     : node<Kind::unknown_condition,

@@ -836,9 +836,12 @@ Truth Interpreter::truth(Condition const& condition, If const* statement) {
     }
     if (is_any_assumed) holds = evaluation().truth(condition);
     auto const checks_server = [&] {
-        return !branch.reads.table && !branch.reads.variable &&
-               any_statement(branch.statements, raises_error) &&
-               evaluation_on(server, scope()).truth(condition, {.has_exported_name = true}) != Truth::yes;
+        if (branch.reads.table || branch.reads.variable || !any_statement(branch.statements, raises_error))
+            return false;
+        auto const& name = server.facts().server_name;
+        if (!name) return true;
+        auto const stops = evaluation_on(server, scope()).truth(condition, {.has_exported_name = true});
+        return stops == Truth::not_known ? !seems_to_reject(branch.reads, name->value) : stops != Truth::yes;
     };
     bool const is_open =
         holds == Truth::yes ? first.missed_rows() : holds == Truth::not_known && checks_server();

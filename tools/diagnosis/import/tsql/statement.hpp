@@ -537,6 +537,9 @@ struct ConditionInputs {
     bool catalog = false;  ///< a catalog view, OBJECT_ID or DB_ID
     bool table = false;
     bool variable = false;
+    /// If it reads @@SERVERNAME: its strings, and whether it has `<>`, `NOT` or `= 0`.
+    std::vector<std::string> server_names = {};
+    bool has_negation = false;
 };
 
 struct If::Branch {

@@ -241,6 +241,13 @@ TEST(ServerNameGuard, IsNotAssumedToPassForAnotherExportedName) {
     EXPECT_EQ(after_guard("STORE", "@@SERVERNAME <> 'Test'"), "++?");
     EXPECT_EQ(after_guard("STORE", "UPPER(@@SERVERNAME) NOT IN ('A', 'B')"), "++?");
     EXPECT_EQ(after_guard("STORE", "@@SERVERNAME <> 'Store'"), "++-");
+    for (auto const* stops : {"@@SERVERNAME LIKE 'st%' OR 1 = 0", "LEFT(@@SERVERNAME, 4) <> 'TEST'",
+                              "CHARINDEX('TEST', @@SERVERNAME) = 0", "CHARINDEX('sto', @@SERVERNAME) > 0"})
+        EXPECT_EQ(after_guard("STORE", stops), "++?") << stops;
+    for (auto const* passes :
+         {"@@SERVERNAME NOT LIKE 'st%'", "LEFT(@@SERVERNAME, 3) <> 'STO'",
+          "CHARINDEX('TEST', @@SERVERNAME) > 0", "@@SERVERNAME <> SERVERPROPERTY('ServerName')"})
+        EXPECT_EQ(after_guard("STORE", passes), "++-") << passes;
     EXPECT_EQ(after_guard("", "@@SERVERNAME <> 'Test'"), "++-");
 }
 
