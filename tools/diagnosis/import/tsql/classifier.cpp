@@ -8,6 +8,7 @@
 #include "diagnosis/import/catalog/server.hpp"
 #include "diagnosis/import/tsql/evaluation.hpp"
 #include "diagnosis/import/tsql/outline.hpp"
+#include "diagnosis/import/tsql/parse.hpp"
 #include "model/ascii.hpp"
 #include "model/match.hpp"
 
@@ -135,6 +136,19 @@ bool acts_at_run_time(Statement const& statement) {
            (module != nullptr && !module->statements.empty());
 }
 
+// Whether the statement runs constant dynamic SQL that does not concern routing.
+bool runs_unrelated_text(Statement const& statement) {
+    auto const* dynamic = std::get_if<ExecuteString>(&statement.what);
+    if (dynamic == nullptr) return false;
+    std::string text;
+    for (auto const& operand : dynamic->text.operands) {
+        if (operand.kind != Operand::Kind::constant) return false;
+        text += operand.text;
+    }
+    return !has_unknown_text(text) && !may_concern_routing(text) &&
+           !concerns_routing(parse(Batch::of_string(text, statement.place)).statements);
+}
+
 // sp_dboption, of SQL Server 2008 and earlier, finds its option with LIKE '%name%'. Without a value, it
 // only prints the setting.
 Changes changes_of_dboption(std::string const& database, std::string const& option,
@@ -255,7 +269,7 @@ Purpose purpose_of(Statement const& statement) {
             if (change.action != Action::removes && !is_mode) return true;
         }
         auto const* queue = std::get_if<AlterQueue>(&one.what);
-        return acts_at_run_time(one) || (queue != nullptr && queue->activates);
+        return (acts_at_run_time(one) && !runs_unrelated_text(one)) || (queue != nullptr && queue->activates);
     });
     return sets_up ? Purpose::setup : purpose;
 }

@@ -576,7 +576,9 @@ std::shared_ptr<Sender> Interpreter::define_sender(DropSender const& name) {
 void Interpreter::operator()(CreateEventNotification const& one) {
     DropSender const name{one.schema, one.notification.text,
                           one.scope == CreateEventNotification::Scope::server};
-    auto const target = one.target.service.text + " " + ascii::lower(one.target.broker_instance->text);
+    auto broker = ascii::lower(one.target.broker_instance->text);
+    if (broker == "current database") broker = ascii::lower(scope().database);
+    auto const target = one.target.service.text + " " + broker;
     auto& sender = sender_named(name);
     if (sender && sender->is_torn_down) sender.reset();
     bool const is_repeated = sender && !sender->removed_at;

@@ -100,6 +100,11 @@ TEST(Teardown, EndsWhereAQueueIsActivated) {
     EXPECT_EQ(demo(cleanup + "(PROCEDURE_NAME = Reader, STATUS = ON)"), "");
 }
 
+TEST(Teardown, MayBeFollowedByUnrelatedDynamicSql) {
+    EXPECT_EQ(demo(procedure("A") + "DROP PROCEDURE A EXEC ('DROP TABLE Log')"), "+");
+    EXPECT_EQ(demo(procedure("A") + "DROP PROCEDURE A EXEC ('CREATE QUEUE Spare')"), "");
+}
+
 TEST(Teardown, SparesAnEarlierSenderThatIsTornDownItself) {
     auto const followed_by_demo = [](std::string const& cleanup) {
         return verdicts_of({{"1.sql", setup + procedure("A") + cleanup},
