@@ -12,6 +12,7 @@
 
 #include "conformance/generation/timelines/networks.hpp"
 #include "conformance/generation/timelines/timelines.hpp"
+#include "delivery/judge/judge.hpp"
 #include "delivery/rules/acknowledgement.hpp"
 #include "delivery/rules/dynamic_routing.hpp"
 #include "delivery/rules/order.hpp"
@@ -188,6 +189,22 @@ bool may_be_covered(Observation const& step, History const& history) {
            });
 }
 
+// A target that only holds messages need not reply, and a reply within one instance can have a single step.
+bool may_be_optional_reply(Observation const& step, History const& history) {
+    return std::count_if(history.begin(), history.end(),
+                         [&](Observation const& one) { return one.message == step.message; }) == 1 &&
+           std::any_of(history.begin(), history.end(), [&](Observation const& one) {
+               return one.kind == ObservationKind::hold && one.at <= step.at;
+           });
+}
+
+bool is_too_short(Timeline const& timeline, History const& history) {
+    delivery::Judge checker(timeline, {});
+    for (auto const& step : history) checker.accept_step(step);
+    auto const coverage = checker.coverage();
+    return coverage && coverage->early_end;
+}
+
 PROPERTY(AHistoryWithAStepMissingIsNotPermitted, "ACK-1, FORWARD-2, ORDER-1", at_least(15)) {
     auto dice = any_dice();
     auto const timeline = network(dice, any_focus(dice));
@@ -199,11 +216,18 @@ PROPERTY(AHistoryWithAStepMissingIsNotPermitted, "ACK-1, FORWARD-2, ORDER-1", at
         return one.part == Part::acknowledgement && timeline.is_acknowledged_by_event(one.message);
     };
     for (std::size_t i = 0; i < history.size(); ++i)
-        if (goes_on(history[i]) && !may_be_merged(history[i]) && !may_be_covered(history[i], history))
+        if (goes_on(history[i]) && !may_be_merged(history[i]) && !may_be_covered(history[i], history) &&
+            !may_be_optional_reply(history[i], history))
             steps.push_back(i);
     if (steps.empty()) return;
     interest.when(true);
-    history.erase(history.begin() + static_cast<std::ptrdiff_t>(steps[dice.below(steps.size())]));
+    auto const missing = history.begin() + static_cast<std::ptrdiff_t>(steps[dice.below(steps.size())]);
+    // An acknowledgement and the delivery of a held message have 90 seconds, and the tolerance.
+    bool const may_be_pending =
+        (missing->part == Part::acknowledgement || missing->kind == ObservationKind::deliver) &&
+        timeline.end() < missing->at.after_seconds(91);
+    history.erase(missing);
+    if (may_be_pending && is_too_short(timeline, history)) return;
     REQUIRE_NE(verdict_on(timeline, history), "permitted");
 }
 
