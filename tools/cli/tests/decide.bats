@@ -326,14 +326,16 @@ on_terminal() {
     refused "truncated.json: line 2, column 34: " ssbroute decide truncated.json
 }
 
-@test "UTF-16 needs its byte order mark, and other code pages are refused" {
+@test "big-endian UTF-16 needs its byte order mark, and other code pages are refused" {
     iconv -f UTF-8 -t UTF-16LE send.json >little.json
+    iconv -f UTF-8 -t UTF-16BE send.json >big.json
     iconv -f UTF-8 -t UTF-16 send.json >marked.json
     sed 's/OrderParts/Auftr\xE4ge/' send.json >latin.json
-    refused "little.json: line 1: found a zero byte" ssbroute decide little.json
+    refused "big.json: line 1: found a zero byte" ssbroute decide big.json
     [[ $stderr == *"UTF-16 that does not begin with a byte order mark"* ]]
     refused "latin.json: line " ssbroute decide latin.json
     [[ $stderr == *"save the file as UTF-8" ]]
+    [ "$(ssbroute decide --json - <little.json)" = "$(ssbroute decide --json - <send.json)" ]
     [ "$(ssbroute decide --json - <marked.json)" = "$(ssbroute decide --json - <send.json)" ]
 }
 
