@@ -157,7 +157,10 @@ private:
 
     void change_catalog();
     void check_references() {
-        if (paths_.doubt() == nullptr) report(session_.missing_references(*statement_));
+        if (paths_.doubt() == nullptr)
+            report(session_.missing_references(*statement_));
+        else if (!teardown_.has_begun() && session_.may_be_rejected(*statement_))
+            may_fail(Doubt(*paths_.doubt()));
     }
     // Skips a change that undoes the script's own setup, and puts any other in doubt.
     void tear_down(Change const& change);
@@ -517,7 +520,8 @@ void Interpreter::change_catalog() {
     auto const changes = changes_of(*statement_, scope().database);
     bool const is_own_teardown =
         teardown_.has_begun() && !changes.empty() && teardown_.is_own(session_.server(), changes.front());
-    if (!is_own_teardown && session_.defers_restriction(*statement_, catch_block_.has_value())) return;
+    if (!is_own_teardown && session_.defers_restriction(*statement_, catch_block_.has_value()))
+        return check_references();
     if (teardown_.has_begun()) {
         check_references();
         for (auto const& change : changes) tear_down(change);

@@ -63,9 +63,7 @@ References references_of(Statement const& statement) {
     return std::visit(Match{[](CreateService const& one) {
                                 return References{one.queue, {}, one.contracts};
                             },
-                            [](AlterService const& one) {
-                                return References{one.queue, {}, one.added_contracts, one.service.text};
-                            },
+                            [](AlterService const& one) { return References{.service = one.service.text}; },
                             [](AlterQueue const& one) {
                                 return References{one.queue, one.database};
                             },
@@ -159,6 +157,24 @@ Complaints Session::missing_references(Statement const& statement) {
     return complaints;
 }
 
+bool Session::has_doubted_reference(Statement const& statement) {
+    if (!start_.is_created_later || std::holds_alternative<CreateService>(statement.what)) return false;
+    auto const needed = references_of(statement);
+    if (!needed.queue && needed.service.empty()) return false;
+    auto const& database = needed.database ? needed.database->text : scope().database;
+    if (database.empty() || database == unnamed_database) return database.empty();
+    if (!needed.queue)
+        return server().is_object_in_doubt({Aspect::service, Action::alters, database, needed.service});
+    return server().knows_queues_and_contracts(database) &&
+           !server().has_queue(database, needed.queue->schema, needed.queue->name).has_value();
+}
+
+bool Session::may_be_rejected(Statement const& statement) {
+    for (auto const& change : changes_of(statement, scope().database))
+        if (server().may_reject(change)) return true;
+    return has_doubted_reference(statement) || has_error(missing_references(statement));
+}
+
 Complaints Session::remaining_references(Statement const& statement) {
     auto const* contract = std::get_if<DropContract>(&statement.what);
     auto const* setting = std::get_if<Setting>(&statement.what);
@@ -204,7 +220,7 @@ Session::Result Session::apply(Statement const& statement, bool is_settled) {
     if (cause == nullptr && !error.empty()) cause = &in_transaction;
     if (cause != nullptr) {
         Result result;
-        if (any_change([&](Change const& one) { return catalog.may_reject(one); })) result.may_fail = *cause;
+        if (may_be_rejected(statement)) result.may_fail = *cause;
         doubt(changes, *cause);
         return result;
     }
@@ -221,6 +237,8 @@ Session::Result Session::apply(Statement const& statement, bool is_settled) {
     if (has_error(result.complaints)) return result;
     if (auto const* setting = std::get_if<Setting>(&statement.what); setting != nullptr && setting->database)
         record_attempt({.database = setting->database->text}, statement.place);
+    if (has_doubted_reference(statement))
+        result.may_fail = {statement.place, "a statement whose queue or service may be missing"};
     Changes still_doubted;
     bool is_error_uncertain = false;
     for (auto const& change : changes) {

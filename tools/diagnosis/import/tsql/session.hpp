@@ -65,6 +65,8 @@ public:
     void record_in_journal(std::shared_ptr<Sender> const& sender);
     /// The errors for a statement that needs a queue, contract or service that is known to be missing.
     Complaints missing_references(Statement const& statement);
+    /// Whether the statement can fail if it runs.
+    bool may_be_rejected(Statement const& statement);
     /// The error for dropping a queue or contract that a service is known to use.
     Complaints remaining_references(Statement const& statement);
     /// Registers the names of the queues in a batch of the script, before any batch runs.
@@ -99,6 +101,8 @@ private:
         std::size_t forks = 0;
     };
 
+    // Whether the queue or service that a statement alters or drops is in doubt.
+    bool has_doubted_reference(Statement const& statement);
     void begin_transaction(Place const& place, bool is_implicit);
     void doubt_named_databases(Change const& change, Place const& place);
     void record_attempt(Change change, Place const& place);

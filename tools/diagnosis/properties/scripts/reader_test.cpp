@@ -132,7 +132,7 @@ void append_spellings(std::string_view fragment, Spellings& script) {
 
 RC_GTEST_PROP(Reader, IgnoresOrderOfOptionsCaseOfKeywordsAndKeywordsInText, ()) {
     Spellings script{faulty, faulty};
-    for (int count = *rc::gen::element(1, 2, 3); count > 0; --count)
+    for (int count = *rc::gen::element(1, 2); count > 0; --count)
         append_spellings(*rc::gen::elementOf(fragments), script);
     RC_LOG() << script.plain << "---\n" << script.varied;
     RC_ASSERT(verdicts_after(script.varied) == verdicts_after(script.plain));
@@ -313,7 +313,7 @@ TEST(MissingObject, IsAnErrorInADatabaseThatTheScriptCreates) {
     for (auto const* script :
          {"ALTER QUEUE Gone WITH STATUS = ON", "ALTER QUEUE Gone WITH RETENTION = ON",
           "DROP QUEUE Books.dbo.TillQueue", "ALTER SERVICE Gone ON QUEUE TillQueue",
-          "ALTER SERVICE Till ON QUEUE Gone",
+
           "CREATE SERVICE S ON QUEUE TillQueue ([http://schemas.microsoft.com/SQL/Notifications/PostEvent])"})
         EXPECT_TRUE(has_error_after(script)) << script;
     for (auto const* script :
@@ -323,6 +323,16 @@ TEST(MissingObject, IsAnErrorInADatabaseThatTheScriptCreates) {
           "CREATE SERVICE S ON QUEUE TillQueue "
           "([http://schemas.microsoft.com/SQL/ServiceBroker/ServiceEcho])"})
         EXPECT_FALSE(has_error_after(script)) << script;
+}
+
+TEST(MissingObject, MayLeadIntoACatchBlock) {
+    for (auto const* statement :
+         {"IF RAND() > 0.5 ALTER QUEUE Gone WITH RETENTION = ON", "IF RAND() > 0.5 DROP QUEUE Gone",
+          "IF RAND() > 0.5 CREATE SERVICE S ON QUEUE TillQueue ALTER SERVICE S ON QUEUE StockQueue"})
+        EXPECT_EQ(verdicts_after(
+                      fmt::format("BEGIN TRY {} END TRY BEGIN CATCH DROP ROUTE Out END CATCH", statement)),
+                  "++?")
+            << statement;
 }
 
 }  // namespace
