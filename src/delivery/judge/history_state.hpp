@@ -181,17 +181,17 @@ struct SideAcknowledgements {
 struct Target {
     Receipt receipt;
     /// The event that sent that message.
-    std::size_t event;
+    std::size_t event = 0;
     /// The same for the first message that was delivered there.
     std::optional<std::pair<Receipt, std::size_t>> first_delivery = std::nullopt;
 };
 
 /// The `pin` step of an acknowledgement that has already covered a message.
 struct DuePin {
-    InstanceNumber at;
+    InstanceNumber at = 0;
     Observation step;
     /// The covered message has reached several targets, so another one may pin instead.
-    bool is_ambiguous;
+    bool is_ambiguous = false;
 };
 
 struct ConversationRecord {

@@ -44,7 +44,7 @@ private:
 struct Delivery {
     MessageKey message;
     Incarnation database;
-    UtcTime at;
+    UtcTime at = never();
 };
 
 class Validator {
