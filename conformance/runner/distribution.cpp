@@ -90,7 +90,7 @@ void warn_of_fixed_picks(Report& report, Implementation& implementation) {
             add_warning(report,
                         fmt::format("with {}, the implementation {}", pair.description, even.error().why),
                         "The implementation failed on repeated messages for balanced routes.");
-        else if (*even == 0 || *even == messages_per_sample)
+        else if (auto const sent = even->value_or(-1); sent == 0 || sent == messages_per_sample)
             add_warning(
                 report,
                 fmt::format("balanced routes never alternate: with {}, all {} messages took the same route",
