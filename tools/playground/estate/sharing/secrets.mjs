@@ -41,6 +41,8 @@ const pattern = (source) => new RegExp(source, 'dgimu');
 
 // In these patterns, the last group is the secret.
 const passwordOption = pattern(String.raw`(?::connect|\b(?:sqlcmd|osql|bcp)\b).{0,500}?[ \t][-/]P[ \t]*("(?:[^"\n]|"")*"|\S+)`);
+/** The password can come before or after the options, so everything after the share goes. */
+const netUse = pattern(String.raw`\bnet(?:\.exe)?[ \t]+use\b.{0,100}?\\\\\S+[ \t]+(\S.*)`);
 const connectionString = pattern(String.raw`(?:${secretWord}=|[?&]sig=|;\s*${secretWord}\s*=[ \t]*)(?!N?'|["@]|0x)(\{.*?\}|(?:(?!</)[^;\r\n])+)`);
 const labeled = pattern(String.raw`\b${secretWord}:[ \t]+(\S.*)`);
 const inProse = pattern(String.raw`${secretWord}[ \t]*(?:[:=]|\bis\b)[ \t]*(\S.*)`);
@@ -101,7 +103,7 @@ class Search {
         if (depth > maxDepth) return;
         const tokens = tokensOf(code);
         this.#addMatches(code, [plainLiteral], [], source);
-        this.#addMatches(code, [passwordOption, connectionString, ...(depth > 0 ? [labeled] : [])], tokens, source);
+        this.#addMatches(code, [passwordOption, netUse, connectionString, ...(depth > 0 ? [labeled] : [])], tokens, source);
         const { assignments, calls, procedures, strings } = valuesIn(code, tokens);
         for (const { name, previous, value } of assignments) {
             const isPrivateKey = name === 'binary' && previous !== 'from';

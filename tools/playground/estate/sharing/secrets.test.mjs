@@ -78,6 +78,11 @@ test('removes quoted options, hashes and private keys, but no public key', () =>
     assert.equal(cleaned(certificate('0x1EF1B5B0')), certificate('REMOVED'));
 });
 
+test('removes the credentials of net use', () => {
+    const command = (rest) => String.raw`EXEC xp_cmdshell 'net use Z: \\files\keys ${rest}'`;
+    for (const rest of ['hush /user:me', '/user:me hush']) assert.equal(cleaned(command(rest)), command('REMOVED'));
+});
+
 test('removes a secret that is split, or that fills a template', () => {
     for (const script of [
         "EXEC ('CREATE LOGIN L WITH PASSWORD = ''hu' + 'sh''')",
