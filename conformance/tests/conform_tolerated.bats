@@ -36,7 +36,7 @@ both() { emulator --deviate rejects-mirror --deviate drops-loop "$@"; }
 @test "--laws skips the checks with a tolerated reply" {
     run -0 conform --laws --timeout 60 --impl "$(both --answer permitted)"
     shows '[0-9]+ checks skipped for a tolerated reply'
-    run -2 conform --laws --optional --impl "$(both --answer permitted)"
+    run -1 conform --laws --optional --impl "$(both --answer permitted)"
 }
 
 @test "a timeline may be rejected only if it starts with the route of example 3" {
