@@ -179,8 +179,13 @@ void RowNetwork::add_path(RouteMap& routes, Party const& from, Party const& to,
     for (std::size_t i = 0; i <= via.size(); ++i) {
         auto const& table = i == 0 ? from.site->database : via[i - 1];
         auto const& here = i == 0 ? from.site->routed_host : table;
-        if (auto const made = route(table, here, to, i < via.size() ? via[i] : ""))
-            routes.insert({{table, made->name}, *made});
+        auto made = route(table, here, to, i < via.size() ? via[i] : "");
+        if (!made) continue;
+        routes.insert({{table, made->name}, *made});
+        if (row_.trap != Trap::local_route || to.site->routed_host == here) continue;
+        made->name += "Locally";
+        made->address = Address("LOCAL");
+        routes.insert({{table, made->name}, *made});
     }
 }
 

@@ -95,6 +95,8 @@ public:
             schedule_fault(row_.fault, period, row_.load != Load::one);
         if (row_.second.kind != FaultKind::none)
             schedule_fault(row_.second, times_.second_fault, row_.load != Load::one && row_.overlaps());
+        if (row_.trap == Trap::msdb_disabled)
+            schedule_disabled(receiver().site->host, times_.first_fault.front());
         if (row_.activity != Activity::quiet) schedule_activity();
         if (row_.peers == Peers::fan_out) schedule_fan_out();
         for (auto const& [second, action] : actions_) {
@@ -310,6 +312,11 @@ private:
         });
     }
 
+    void schedule_disabled(std::string const& table, Period period) {
+        at(period.from, [this, table] { emit(BrokerChanged{network_.endpoint(table), Broker::disabled}); });
+        at(period.until, [this, table] { emit(BrokerChanged{network_.endpoint(table), Broker::enabled}); });
+    }
+
     void schedule_broker_change(Fault fault, Period period) {
         auto const sites = fault.place == Place::neighbors
                                ? std::vector{network_.neighbor_initiator.site, network_.neighbor_target.site}
@@ -317,12 +324,7 @@ private:
         for (auto* site : sites) {
             auto const table = fault.place == Place::forwarder ? table_at(fault.place) : site->database;
             if (fault.kind == FaultKind::disable) {
-                at(period.from, [this, table] {
-                    emit(BrokerChanged{network_.endpoint(table), Broker::disabled});
-                });
-                at(period.until, [this, table] {
-                    emit(BrokerChanged{network_.endpoint(table), Broker::enabled});
-                });
+                schedule_disabled(table, period);
                 continue;
             }
             at(period.from, [this, table, site] {
@@ -373,6 +375,9 @@ private:
             case Activity::route_churn: return toggle({{unused_routes}});
             case Activity::route_renewals:
                 network_.lease = clock(times_.calm + 3600 + beat);
+                return change({});
+            case Activity::route_extension:
+                network_.lease = clock(beat == 0 ? times_.calm - 10 : times_.calm + 3600);
                 return change({});
             case Activity::flapping: {
                 Conditions links = {{link_down, RowNetwork::bystander, sender().site->hosts.front()}};

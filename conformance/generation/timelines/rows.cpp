@@ -97,11 +97,12 @@ std::vector<Table> const& tables() {
         table("overlap", &Row::overlap, {"apart", "within", "across", "afterwards"}),
         table("activity", &Row::activity,
               {"quiet", "trickle", "twin-trickle", "new-conversations", "reverse-trickle", "neighbor-trickle",
-               "route-churn", "route-renewals", "flapping"}),
+               "route-churn", "route-renewals", "flapping", "route-extension"}),
         table("peers", &Row::peers, {"one-peer", "fan-out"}),
         table("addresses", &Row::addresses, {"own-hosts", "shared-host", "similar-hosts"}),
         table("dialog", &Row::dialog, {"open-dialog", "named-target", "longest-lifetime"}),
         table("pause", &Row::pause, {"no-pause", "idle-day"}),
+        table("trap", &Row::trap, {"no-trap", "local-route", "msdb-disabled"}),
     };
     return all;
 }
@@ -195,6 +196,9 @@ bool is_valid(Row const& row) {
     if (row.is_local() && needs_other_instances) return false;
     // The target cannot send before the first message has reached it.
     if (row.activity == Activity::reverse_trickle && row.traffic == Traffic::first_messages) return false;
+    // A decoy or a mirror would give the sender's instance the service, and a rival would add a choice.
+    if (row.trap == Trap::local_route && (row.routes != Routes::by_name || needs_other_instances))
+        return false;
     // A named target would hide a lost pin, and would no longer exist after a new identifier.
     if (row.dialog == Dialog::named_target &&
         (row.routes == Routes::rival_target || row.fault.kind == FaultKind::new_broker ||
@@ -271,6 +275,7 @@ Row draw_row(Dice& dice, Size size) {
         if (!is_rare()) row.activity = Activity::quiet;
         if (!is_rare()) row.peers = Peers::one;
         if (!is_rare()) row.pause = Pause::none;
+        if (!is_rare()) row.trap = Trap::none;
         if (is_valid(row)) return row;
     }
 }

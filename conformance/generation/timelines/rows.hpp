@@ -72,11 +72,21 @@ enum class Activity : std::uint8_t {
     route_churn,
     route_renewals,
     flapping,
+    /// The routes get a short lifetime, which is extended before it ends.
+    route_extension,
 };
 enum class Peers : std::uint8_t { one, fan_out };
 enum class Addresses : std::uint8_t { own_hosts, shared_host, similar_hosts };
 enum class Dialog : std::uint8_t { open, named_target, longest_lifetime };
 enum class Pause : std::uint8_t { none, idle_day };
+/// Exposes a broker that skips a routing step when it seems unnecessary.
+enum class Trap : std::uint8_t {
+    none,
+    /// A LOCAL route accompanies each route to a service on another instance.
+    local_route,
+    /// The broker of the receiver's msdb is disabled during the first fault.
+    msdb_disabled,
+};
 
 struct Row {
     State state = {};
@@ -96,6 +106,7 @@ struct Row {
     Addresses addresses = {};
     Dialog dialog = {};
     Pause pause = {};
+    Trap trap = {};
 
     [[nodiscard]] bool is_local() const { return path == Path::one_database || path == Path::one_instance; }
     [[nodiscard]] bool is_forwarded() const {

@@ -207,6 +207,17 @@ TEST_F(Covering, AddressesAndIdleDaysOccur) {
     require({{"idle-day"}, {"unreachable", "unacknowledged"}, {"established", "replies"}});
 }
 
+TEST_F(Covering, StaleStateAndShortcutsAreExposed) {
+    require({{"route-extension"}, {"direct", "forwarder"}, directions});
+    require({{"local-route"}, {"one-instance"}, {"move-at-sender", "move-at-receiver"}, directions});
+    require({{"msdb-disabled"}, {"direct", "forwarder"}, directions});
+    require({{"lifetime-ends"},
+             {"no-fault"},
+             {"held-at-forwarder", "delayed-in-transit"},
+             {"dozen"},
+             directions});
+}
+
 TEST(Rows, ListedIdsAreValidAndUnique) {
     std::set<std::string> seen;
     for (auto const& id : listed_ids()) {
