@@ -128,7 +128,7 @@ SSBROUTE_API ssbroute_result* ssbroute_import_sql_files(ssbroute_file const* fil
 
 /*
  * Returns {"text", "left_out"}: a script that recreates the configuration, and what T-SQL cannot express.
- * The hosts in route addresses are replaced, unless the option "keep_hosts" is true.
+ * For a test copy, set the option "keep_hosts" to false, which replaces the hosts in route addresses.
  */
 SSBROUTE_API ssbroute_result* ssbroute_emit_sql(char const* text, size_t text_size, char const* options,
                                                 size_t options_size);

@@ -251,7 +251,7 @@ export function importSql(input: string | InputFile[], options?: ImportOptions):
 export type Tables = Import | Instance | string | InputFile[];
 
 export interface EmitOptions extends ReadOptions {
-    /** Keep the hosts in route addresses. By default they are replaced, so that a copy cannot reach the original servers. */
+    /** True by default. False replaces the hosts in route addresses, so that a test copy cannot reach the original servers. */
     keep_hosts?: boolean | null;
 }
 

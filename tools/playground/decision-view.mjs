@@ -24,7 +24,7 @@ function Exports({ ssbroute, state, isInvalid, onText }) {
     const button = (title, disabled, content) =>
         html`<button type="button" disabled=${disabled} onClick=${() => onText({ title, ...content() })}>${title}</button>`;
     const sql = () => {
-        const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today(), keep_hosts: true });
+        const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today() });
         return { text, note: omitted.length === 0 ? undefined : `Omitted: ${omitted.join('; ')}` };
     };
     const options = readingOptions(state);
