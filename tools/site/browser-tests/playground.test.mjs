@@ -155,6 +155,33 @@ pageTest('a verified fix is applied to the tables', { fragment: `#s=${deflateRaw
     assert.match((await permitted())[0], /^Delivered/u);
 });
 
+// The route leads back to this server. The message needs a route in msdb only if it does not carry the route's identifier.
+const stockIdentifier = 'b1000000-0000-4000-8000-000000000001';
+const routeToItself = {
+    scenario: {
+        instance: {
+            addresses: ['TCP://here:4022'],
+            databases: [
+                { name: 'msdb' },
+                { name: 'Shop', routes: [{ name: 'R', remote_service_name: 'Stock', broker_instance: stockIdentifier, address: 'TCP://here:4022' }] },
+                { name: 'Depot', service_broker_guid: stockIdentifier, services: ['Stock'] },
+            ],
+        },
+        message: { origin_database: 'Shop', to_service_name: 'Stock' },
+    },
+};
+
+pageTest('a fix is made for the chosen readings', { fragment: `#s=${deflateRawSync(JSON.stringify(routeToItself)).toString('base64url')}` }, async ({ page, permitted }) => {
+    const [answer, fix] = [page.getByRole('radio', { name: 'not-carried' }), page.getByRole('button', { name: 'Try the fix' })];
+    assert.deepEqual(await permitted(), ['Delivered to Depot']);
+    assert.equal(await fix.count(), 0);
+    await answer.check();
+    assert.doesNotMatch((await permitted())[0], /^Delivered/u);
+    await fix.click();
+    assert.deepEqual(await permitted(), ['Delivered to Depot']);
+    assert.ok(await answer.isChecked());
+});
+
 pageTest('a misspelling is left to the user if the target is not given', {}, async ({ page }) => {
     await page.getByLabel('To service').fill('orderparts');
     await page.getByText("named 'orderparts' or 'OrderParts'?").waitFor();
