@@ -67,13 +67,13 @@ setup_file() {
 }
 
 @test "the library can be used with CMake" {
-    documented 'find_package(ssbroute 0.11 REQUIRED)'
+    documented 'find_package(ssbroute 0.12 REQUIRED)'
     documented 'target_link_libraries(main ssbroute::ssbroute)'
     cat >CMakeLists.txt <<'CMAKE'
 cmake_minimum_required(VERSION 3.20)
 project(user CXX)
 add_executable(main decide_one.cpp)
-find_package(ssbroute 0.11 REQUIRED)
+find_package(ssbroute 0.12 REQUIRED)
 find_package(ssbroute 0.11 REQUIRED)
 target_link_libraries(main ssbroute::ssbroute)
 CMAKE

@@ -1,7 +1,7 @@
 cmake_minimum_required(VERSION 3.20)
 project(my_router CXX)
 
-find_package(ssbroute 0.11 REQUIRED)
+find_package(ssbroute 0.12 REQUIRED)
 find_package(GTest REQUIRED)
 find_package(rapidcheck REQUIRED)
 
