@@ -382,8 +382,9 @@ private:
             if (parameters.resend_after.empty() || parameters.acknowledgements != Acknowledgements::at_once ||
                 begin < own.never_local_from || begin < own.never_dropped_from)
                 return {};
+            auto const& network = time_.network(time_.view_at(time_.timeline().end()));
             for (auto const target : all) {
-                if (!time_.timeline().after(0).identifier(target.side.database, target.instance)) return {};
+                if (!network.identifier(target.side.database, target.instance)) return {};
                 auto const& back = return_paths(send.conversation, target).at_end;
                 works_from = std::max(works_from, back.works_from);
                 direct_from = std::max(direct_from, back.never_forwarded_from);

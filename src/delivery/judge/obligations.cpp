@@ -205,10 +205,10 @@ private:
 
     // Whether the acknowledgement of another message may have been sent in place of this one.
     [[nodiscard]] bool may_be_replaced(UtcTime arrival) const {
-        if (!copies_.origin || copies_.part != Part::acknowledgement) return false;
+        if (copies_.part != Part::acknowledgement) return false;
         auto& logs = state_.acknowledgements(message_).logs;
         return std::any_of(message_.receipts.begin(), message_.receipts.end(), [&](Receipt const& one) {
-            return one.database.database == *copies_.origin &&
+            return one.database.database == copies_.origin &&
                    logs[one.database].may_replace({arrival, one.step}, first_step_deadline(),
                                                   time_.earliest(message_.acknowledged_at));
         });
@@ -217,12 +217,10 @@ private:
     // Part of FORWARD-2. An outage can lose a copy, unless it was over before the copy left or was created.
     [[nodiscard]] bool may_be_down(UtcTime arrival) const {
         auto const until = time_.earliest(first_step_deadline());
-        if (!copies_.origin) {
-            // An outage that can have met the copy in flight has marked it as possibly lost.
-            auto const from =
-                copies_.may_oldest_be_lost() ? arrival : time_.latest(time_.latest(arrival)).after_seconds(1);
-            return time_.next_crash(copies_.at, from) <= time_.latest(until);
-        }
+        // An outage that can have met the copy in flight has marked it as possibly lost.
+        if (!copies_.origin)
+            return copies_.may_oldest_be_lost() &&
+                   time_.next_crash(copies_.at, arrival) <= time_.latest(until);
         // Only an event can create a copy at an instance that is down.
         bool const follows_step =
             state_.parameters().acknowledgements == Acknowledgements::at_once || copies_.part == Part::error;
@@ -298,10 +296,9 @@ private:
     // restart, or with the database before the outage.
     void lose_in_outage(UtcTime now) {
         if (copies_.origin ? !time_.may_be_down(copies_.at, copies_.last_seen, now)
-                           : time_.latest(now) < time_.next_crash(copies_.at, copies_.last_seen))
+                           : time_.earliest(now) <= time_.next_crash(copies_.at, copies_.last_seen))
             return;
         copies_.retry.reset();
-        copies_.unfinished.reset();
         copies_.awaited_request.reset();
         auto const outage = time_.next_outage(copies_.at, time_.latest(copies_.last_seen).after_seconds(1));
         if (time_.earliest(now) <= outage.down) return;
@@ -393,7 +390,8 @@ private:
     [[nodiscard]] bool is_away_at_request_end(DecisionInput const& input) const {
         auto const* request = state_.requests.latest(copies_.at, input.service);
         if (request == nullptr) return false;
-        auto const views = time_.views(state_.requests.time_of(request->first_end), 0);
+        auto const views =
+            time_.views(state_.requests.time_of(request->first_end), message_.key.preceding_events());
         return std::any_of(views.begin(), views.end(), [&](NetworkView view) {
             return state_.decisions.location(input, view) != copies_.at;
         });

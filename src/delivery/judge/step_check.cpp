@@ -371,7 +371,7 @@ private:
     bool accept_late_answer() {
         PartnerLog::Copy const copy(message_.key, step_.part);
         for (auto const& one : candidates_here())
-            if (one.partner && one.effect != Effect::depart && one.matches(step_))
+            if (one.partner && one.matches(step_))
                 state_.partners.open_query(*one.partner, one.partner->address, copy, one.copies->created);
         return state_.partners.accept_late_answer(instance_, copy, step_);
     }
@@ -388,12 +388,12 @@ private:
 
     // The first omission that gives the step a copy explains the most.
     Violation explain() {
-        for (auto const omission : omissions) {
-            if (!can_explain(omission) || omission == Omission::two_arrivals) continue;
-            Transaction const transaction(state_, message_);
-            assume(omission);
-            if (auto violation = rejection(); !violation.lacks_copy) return violation;
-        }
+        for (auto const omission : omissions)
+            if (can_explain(omission)) {
+                Transaction const transaction(state_, message_);
+                assume(omission);
+                if (auto violation = rejection(); !violation.lacks_copy) return violation;
+            }
         return rejection();
     }
 
