@@ -124,5 +124,18 @@ TEST_F(ValidatorTest, AnEarlierOutageExcusesNeitherARetryNorAnAcknowledgement) {
     EXPECT_EQ(verdict(joined({direct(30), pinning(30)})), "permitted");
 }
 
+TEST_F(ValidatorTest, AResendMayTimeOutAfterItsMessageIsAcknowledged) {
+    parts.parameters.resend_after = {60};
+    timing.network_timeout = 20;
+    set_up({route_to("store")}, {send(0, "m"), acknowledge(10), cut(11)});
+    auto const followed_by = [&](Observation const& last) {
+        return verdict(joined({direct(0), pinning(10), {last}}));
+    };
+    EXPECT_EQ(followed_by(step(15, "shop", "m", Kind::unreachable, "store")), "permitted");
+    EXPECT_EQ(followed_by(step(30, "shop", "m", Kind::unreachable, "store")), "permitted");
+    EXPECT_EQ(followed_by(step(31, "shop", "m", Kind::unreachable, "store")), "4 ACK-1");
+    EXPECT_EQ(followed_by(step(15, "shop", "m", Kind::send, "store")), "4 ACK-1");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

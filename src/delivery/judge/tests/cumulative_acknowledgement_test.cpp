@@ -188,7 +188,7 @@ TEST_F(CumulativeTest, CoversNothingAtAnotherTargetOrIfItIsRefusedOrIgnored) {
     set_up({route_to("store")},
            {send(0, "n"), event(2, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), send(5, "m"),
             send(5, "o"), event(10, Acknowledge{"n"}), event(20, Acknowledge{"o"})});
-    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    add_depot();
     auto const pinned =
         joined({direct(0, "n"),
                 {step(5, "shop", "m", Kind::send, "depot"), step(5, "depot", "m", Kind::hold, "Parts"),
@@ -225,6 +225,39 @@ TEST_F(CumulativeTest, DoesNotPostponeThePinUntilALaterAcknowledgement) {
 TEST_F(CumulativeTest, NeedsNoPinIfTheInitiatorCrashesFirst) {
     parts.events.insert(parts.events.end() - 1, down(11, at_shop));
     EXPECT_EQ(verdict(joined({arrived, {leaves(10), covered(10)}})), "permitted");
+}
+
+// The store acknowledges n, and the depot o. Only one that has m can have covered it.
+TEST_F(ValidatorTest, RequiresThePinOfATargetThatCanHaveCoveredTheMessage) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {send(0, "m"), send(2, "n"), alter_route(4, route_to("depot")), send(8, "o"),
+                                 acknowledge(10, "n"), acknowledge(10, "o")});
+    add_depot();
+    auto const pinned_to_depot = [&](History const& resend) {
+        return verdict(joined(
+            {direct(0),
+             direct(2, "n"),
+             resend,
+             {step(8, "shop", "o", Kind::send, "depot"), step(8, "depot", "o", Kind::hold, "Parts"),
+              answer(10, "store", Kind::send, "shop", "n"), answer(10, "depot", Kind::send, "shop", "o"),
+              answer(10, "shop", Kind::acknowledge), answer(10, "shop", Kind::pin, guid_2, "o"),
+              answer(10, "shop", Kind::refuse, guid_1, "n")}}));
+    };
+    EXPECT_EQ(pinned_to_depot({}), "missing ACK-1");
+    EXPECT_EQ(pinned_to_depot(
+                  {step(6, "shop", "m", Kind::send, "depot"), step(6, "depot", "m", Kind::deliver, "Parts")}),
+              "permitted");
+}
+
+// The second acknowledgement of m needs no step at the shop, and can cover n.
+TEST_F(ValidatorTest, RequiresACoveredMessagesStepOnlyIfTheAcknowledgementCannotBeLost) {
+    set_up({route_to("store")},
+           {send(0, "m"), acknowledge(5), send(10, "n"), acknowledge(20, "n"), acknowledge(20), end(300)});
+    auto const history =
+        joined({direct(0), pinning(5), direct(10, "n"), {answer(20, "store", Kind::send, "shop")}});
+    EXPECT_EQ(verdict(history), "missing ACK-1");
+    parts.events.insert(parts.events.end() - 1, cut(21));
+    EXPECT_EQ(verdict(history), "permitted");
 }
 
 }  // namespace

@@ -323,5 +323,29 @@ TEST_F(ValidatorTest, RequiresAnExpiryThatWasDueBeforeTheAcknowledgement) {
     EXPECT_EQ(acknowledged_at(500, {}, {step(800, "shop", "m", Kind::expire)}), "4 LOOP-2");
 }
 
+TEST_F(ValidatorTest, ExcusesAStepOnlyIfTheLifetimeEndsByItsDeadline) {
+    auto const is_excused_until = [&](Seconds lifetime, History const& history,
+                                      std::string const& otherwise) {
+        parts.conversations[0].lifetime = lifetime;
+        EXPECT_EQ(verdict(history), "permitted") << otherwise;
+        parts.conversations[0].lifetime = lifetime + 1;
+        EXPECT_EQ(verdict(history), otherwise);
+    };
+    set_up({route_to("store")}, {send(0, "m"), send(9, "n")});
+    is_excused_until(10, direct(0), "missing SEND-1");
+    set_up({mirrored_route()}, {send(0, "m")});
+    is_excused_until(1, {step(0, "shop", "m", Kind::claims, "store")}, "missing MIRROR-2");
+    set_up({dynamic_route()}, {send(0, "m")});
+    is_excused_until(1, {step(0, "shop", "m", Kind::delay)}, "missing DYNAMIC-1");
+    set_up({dynamic_route()},
+           {send(0, "m"), create_route(10, route_to("store")), request_ended(30), end(40)});
+    is_excused_until(31, {route_request(0)}, "missing DYNAMIC-1");
+    set_up({route_to("store")}, {send(0, "m"), acknowledge(10), end(200)});
+    is_excused_until(101, direct(0), "missing ACK-1");
+    set_up({route_to("store")}, {send(0, "m"), end(200)});
+    parts.parameters.resend_after = {60};
+    is_excused_until(150, direct(0), "missing ACK-1");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

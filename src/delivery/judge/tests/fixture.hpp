@@ -51,6 +51,18 @@ inline Event restore(Seconds when) {
 inline Event request_ended(Seconds when, InstanceNumber instance = at_shop) {
     return event(when, RequestEnded{instance, ServiceName("OrderParts")});
 }
+inline Event acknowledge(Seconds when, std::string message = "m") {
+    return event(when, Acknowledge{std::move(message)});
+}
+inline Event create_route(Seconds when, Route route, Endpoint table = {at_shop, "Shop"}) {
+    return event(when, RouteCreated{std::move(table), std::move(route)});
+}
+inline Event alter_route(Seconds when, Route route, Endpoint table = {at_shop, "Shop"}) {
+    return event(when, RouteAltered{std::move(table), std::move(route)});
+}
+inline Event drop_route(Seconds when, std::string name, Endpoint table = {at_shop, "Shop"}) {
+    return event(when, RouteDropped{std::move(table), std::move(name)});
+}
 inline Event end(Seconds when) { return event(when, Advance{}); }
 
 inline Observation step(Seconds when, std::string instance, std::string message, Kind kind,
@@ -85,7 +97,12 @@ inline History joined(std::initializer_list<History> parts) {
 }
 
 inline Route route_to(std::string const& name) { return route("Out").to("OrderParts").at(address_of(name)); }
-inline Route return_route() { return route("Back").to("Orders").at(address_of("shop")); }
+inline Route route_to(std::string const& name, std::string identifier) {
+    return route(name).to("OrderParts").with(std::move(identifier)).at(address_of(name));
+}
+inline Route return_route(std::string const& name = "shop") {
+    return route("Back").to("Orders").at(address_of(name));
+}
 inline Route catch_all_route() { return route("Any").at(address_of("store")); }
 inline Route mirrored_route() {
     return route("Out")
@@ -123,6 +140,11 @@ public:
         parts.events = std::move(events);
     }
 
+    // Replaces the hub with a second target.
+    void add_depot() {
+        parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    }
+
     void add_second_conversation() {
         parts.conversations.push_back(
             {"d", {at_shop, "Shop"}, ServiceName("Orders"), ServiceName("OrderParts")});
@@ -130,14 +152,14 @@ public:
 
     // "permitted", or the verdict with the wrong step's index and the first rule.
     [[nodiscard]] std::string verdict(History const& history, Level level = Level::steps) const {
-        auto const found = check(Timeline::create(parts).value(), profile, history, {timing, level});
+        auto const found = judged(history, level);
         if (found.verdict == Check::Verdict::permitted) return "permitted";
         auto const place =
             found.verdict == Check::Verdict::incomplete ? "missing" : std::to_string(found.place);
         return place + " " + std::string(found.rules.at(0));
     }
-    [[nodiscard]] Check judged(History const& history) const {
-        return check(Timeline::create(parts).value(), profile, history, {timing});
+    [[nodiscard]] Check judged(History const& history, Level level = Level::steps) const {
+        return check(Timeline::create(parts).value(), profile, history, {timing, level});
     }
     // The steps that the report suggests, each with its rules over time: "deliver ORDER-1".
     [[nodiscard]] std::vector<std::string> suggestions(History const& history) const {

@@ -186,5 +186,17 @@ TEST_F(ValidatorTest, CallsTheBanOnDiscardingADelayedMessageInferred) {
               "no permitted decision leads to this step");
 }
 
+// The shop's database has moved to the hub, so its route leads to its own instance (LOOP-1).
+TEST_F(ValidatorTest, TreatsAMessageToTheSendersOwnAddressAsIncoming) {
+    profile.prefer(ReadingOverTime::forward_limit, 1);
+    set_up({route_to("hub")}, {event(0, DatabaseMoved{{at_shop, "Shop"}, at_hub}), send(10, "m")});
+    EXPECT_EQ(verdict({}), "missing SEND-1");
+    parts.parameters.forward_limit = 0;
+    History const stopped = {step(10, "hub", "m", Kind::go_round)};
+    EXPECT_EQ(verdict(stopped), "0 LOOP-2");
+    parts.instances[at_store] = forwarder("store", {route_to("hub")});
+    EXPECT_EQ(verdict(stopped), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

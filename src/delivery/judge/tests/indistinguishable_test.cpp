@@ -95,7 +95,7 @@ TEST_F(ValidatorTest, DeliveriesDoNotShowWhichTargetReplied) {
            {send(0, "m"), send(0, "n"), send_reply(10, "r"), send_reply(20, "s")});
     auto const history = History{delivery(0), step(20, "shop", "s", Kind::deliver, "Shop")};
     EXPECT_EQ(deliveries(history), "1 ORDER-1");
-    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    add_depot();
     EXPECT_EQ(deliveries(history), "permitted");
 }
 

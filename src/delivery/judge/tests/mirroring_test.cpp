@@ -188,5 +188,55 @@ TEST_F(ValidatorTest, CallsTheQueryInferredOnlyIfAnAlteredRouteKeepsItsPrincipal
     EXPECT_THAT(judged(direct(0)).reason, testing::Not(HasSubstr("inferred")));
 }
 
+TEST_F(ValidatorTest, AcceptsNoLateAnswerFromThePrincipal) {
+    set_up({mirrored_route()}, {send(0, "m"), send(0, "n")});
+    auto const sent = joined({{step(0, "shop", "m", Kind::claims, "store")},
+                              direct(0),
+                              {step(0, "shop", "n", Kind::denies, "spare")},
+                              direct(0, "n")});
+    EXPECT_EQ(verdict(sent), "permitted");
+    EXPECT_THAT(verdict(joined({sent, {step(0, "shop", "n", Kind::claims, "store")}})), StartsWith("6 "));
+}
+
+// Message o was sent before the pin, when it still took the mirrored route.
+TEST_F(ValidatorTest, ALaterPinDoesNotUndoASharedQuery) {
+    set_up({route_to("depot", guid_2)},
+           {down(0, at_store), send(0, "m"), drop_route(3, "depot"), create_route(3, mirrored_route()),
+            send(5, "n"), send(5, "o"), acknowledge(10)});
+    add_depot();
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::send, "depot"), step(0, "depot", "m", Kind::deliver, "Parts"),
+                 step(5, "shop", "n", Kind::no_answer, "store"), answer(10, "depot", Kind::send, "shop"),
+                 answer(10, "shop", Kind::pin, guid_2)}),
+        "permitted");
+}
+
+TEST_F(ValidatorTest, ANewMessageMayShareAQueryThatBeganBeforeThereWasAPrincipal) {
+    set_up({mirrored_route()},
+           {event(100, RoleChanged{at_store, MirrorRole::principal}), send(110, "m"), send(110, "n")});
+    parts.instances[at_store].mirrored_databases = {{"Parts", MirrorRole::mirror}};
+    auto const history = joined(
+        {{step(110, "shop", "m", Kind::denies, "spare"), step(110, "shop", "m", Kind::claims, "store")},
+         direct(110)});
+    EXPECT_EQ(verdict(history), "missing SEND-1");
+    timing.network_timeout = 20;
+    EXPECT_EQ(verdict(history), "permitted");
+}
+
+TEST_F(ValidatorTest, AnAcknowledgementThatSharesAFailedQueryNeedsNoRetry) {
+    set_up(
+        {route_to("store")},
+        {alter_route(
+             0, route("Back").to("Orders").with(guid_3).at(address_of("shop")).mirrored_at(address_of("hub")),
+             {at_store, "Parts"}),
+         send(0, "m"), event(0, SendMessage{"other", 1}), cut(5), acknowledge(10), acknowledge(10, "other"),
+         repair(20), end(900)});
+    add_second_conversation();
+    parts.instances[at_shop].role = MirrorRole::principal;
+    auto const delivered = joined({direct(0), direct(0, "other")});
+    EXPECT_EQ(verdict(joined({delivered, {answer(10, "store", Kind::no_answer, "shop")}})), "permitted");
+    EXPECT_EQ(verdict(delivered), "missing ACK-1");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -99,7 +99,7 @@ TEST_F(ValidatorTest, CountsAnUnloggedHoldAsTheFirstSideReached) {
            {down(0, at_store), send(0, "first"), up(5, at_store), send(10, "m"),
             event(15, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), event(30, Acknowledge{"m"})});
     parts.parameters.resend_after = {10};
-    parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+    add_depot();
     EXPECT_EQ(verdict({step(0, "shop", "first", Kind::unreachable, "store"),
                        step(10, "shop", "m", Kind::send, "store"), step(20, "shop", "m", Kind::send, "depot"),
                        step(20, "depot", "m", Kind::hold, "Parts"), answer(30, "store", Kind::send, "shop"),

@@ -88,5 +88,13 @@ TEST_F(HeldMessageTest, IsReleasedAfterAnOutage) {
     EXPECT_EQ(verdict(joined({held, {delivery(291, "n")}})), "5 ORDER-1");
 }
 
+TEST_F(ValidatorTest, AcceptsADuplicateWithinTheToleranceBeforeTheDelivery) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {send(0, "m")});
+    auto const sent = step(0, "shop", "m", Kind::send, "store");
+    EXPECT_EQ(verdict({sent, sent, delivery(1), step(0, "store", "m", Kind::duplicate, "Parts")}),
+              "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

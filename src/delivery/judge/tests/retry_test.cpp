@@ -169,5 +169,63 @@ TEST_F(ValidatorTest, AcceptsALateRetryIfTheTimelineEndsBeforeItsDeadline) {
     EXPECT_EQ(verdict(history), "1 ACK-1");
 }
 
+TEST_F(ValidatorTest, ARetryLapsesIfItsMessageIsBlockedAgainByTheDeadline) {
+    auto const with_cut_at = [&](Seconds when) {
+        set_up({route_to("store")}, {cut(0), send(0, "m"), repair(100), cut(when), end(400)});
+        return verdict({step(0, "shop", "m", Kind::unreachable, "store")});
+    };
+    EXPECT_EQ(with_cut_at(190), "permitted");
+    EXPECT_EQ(with_cut_at(191), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, AllowsTheLongestWaitIfTheFirstAttemptMetAnOutage) {
+    parts.parameters.resend_after = {10, 300};
+    set_up({route_to("store")}, {down(10, at_shop), send(10, "m"), up(10, at_shop), end(320)});
+    EXPECT_EQ(verdict(direct(311)), "permitted");
+    EXPECT_EQ(verdict(direct(312)), "0 ACK-1");
+}
+
+TEST_F(ValidatorTest, APinDoesNotPostponeTheRetryOfAReply) {
+    set_up({route_to("store")},
+           {send(0, "m"), cut(5), send_reply(10, "r"), repair(20), acknowledge(150), end(200)});
+    auto const history =
+        joined({direct(0), {step(10, "store", "r", Kind::unreachable, "shop")}, pinning(150)});
+    EXPECT_EQ(verdict(history), "missing ACK-1");
+    EXPECT_EQ(verdict(joined({history,
+                              {step(160, "store", "r", Kind::send, "shop"),
+                               step(160, "shop", "r", Kind::deliver, "Shop")}})),
+              "permitted");
+}
+
+// The target is at the shop for one second, in which a resend needs no step.
+TEST_F(ValidatorTest, AllowsTheLongestWaitAfterAnOmittedResendWithinTheInstance) {
+    parts.parameters.resend_after = {10, 300};
+    set_up({route_to("store")},
+           {send(0, "m"), event(50, DatabaseMoved{{at_store, "Parts"}, at_shop}),
+            alter_route(50, route("Out").to("OrderParts")), alter_route(51, route_to("store")),
+            event(51, DatabaseMoved{{at_shop, "Parts"}, at_store}), end(360)});
+    parts.instances[at_store].mirrored_databases.clear();
+    parts.instances.pop_back();
+    EXPECT_EQ(verdict(joined({direct(0), direct(352, "m", Kind::duplicate)})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), direct(353, "m", Kind::duplicate)})), "2 ACK-1");
+}
+
+// Message m went to the store, so the shop's own target holds the others. A retry of o needs no step.
+TEST_F(ValidatorTest, AnOmittedHoldLeavesTheSideWithoutADelay) {
+    auto const check_after = [&](Event const& block, Kind failure, std::string const& object) {
+        set_up_local({route_to("store")}, {send(0, "m"), block, send(5, "n"), send(6, "o"),
+                                           create_route(10, route("Here").to("OrderParts")), send(400, "p")});
+        parts.instances.push_back(instance("store", {target(guid_2)}));
+        auto const held = joined(
+            {direct(0),
+             {step(5, "shop", "n", failure, object), step(6, "shop", "o", failure, object),
+              step(65, "shop", "n", Kind::hold, "Parts"), step(300, "shop", "o", Kind::hold, "Parts")}});
+        EXPECT_EQ(verdict(held), "permitted");
+        EXPECT_THAT(verdict(joined({held, {step(400, "shop", "p", Kind::delay)}})), StartsWith("6 "));
+    };
+    check_after(drop_route(2, "Out"), Kind::delay, "");
+    check_after(cut(2), Kind::unreachable, "store");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -275,5 +275,113 @@ TEST_F(ValidatorTest, DoesNotTakeTheDelayAtTheEndOfARequestForATimeout) {
     EXPECT_EQ(ended_at(60), "permitted");
 }
 
+TEST_F(ValidatorTest, AcceptsARequestWithinTheToleranceOfItsDelay) {
+    set_up({dynamic_route()}, {send(0, "m")});
+    auto const delay = [](Seconds when) { return step(when, "shop", "m", Kind::delay); };
+    EXPECT_EQ(verdict({delay(0), route_request(1)}), "permitted");
+    EXPECT_EQ(verdict({delay(1), route_request(0)}), "permitted");
+    EXPECT_EQ(verdict({delay(0), route_request(2)}), "1 DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, RequiresAPromptAttemptAtTheEndOfARequestOnlyIfItCannotFail) {
+    auto const with = [&](std::vector<Event> events, History const& later = {}) {
+        events.insert(events.begin(), {send(0, "m"), create_route(10, route_to("store"))});
+        events.insert(events.end(), {request_ended(30), end(40)});
+        set_up({dynamic_route()}, std::move(events));
+        return verdict(joined({{route_request(0)}, later}));
+    };
+    EXPECT_EQ(with({}, direct(31)), "permitted");
+    EXPECT_EQ(with({}, direct(32)), "1 DYNAMIC-1");
+    EXPECT_EQ(with({cut(20)}), "permitted");
+    EXPECT_EQ(with({down(20, at_shop), up(25, at_shop)}), "permitted");
+}
+
+// Without the pin, the message may take the route to the depot, which is down.
+TEST_F(ValidatorTest, RequiresAnAttemptAtTheEndOfARequestOnlyAfterThePin) {
+    auto const pinned_at = [&](Seconds when) {
+        set_up({route_to("store"), dynamic_route()},
+               {down(0, at_hub), send(0, "m"), drop_route(5, "Out"), send(10, "n"),
+                create_route(20, route_to("store", guid_1)), create_route(20, route_to("depot", guid_2)),
+                acknowledge(when), request_ended(30), end(40)});
+        add_depot();
+        return verdict(joined({direct(0), {route_request(10, "shop", "n")}, pinning(when)}));
+    };
+    EXPECT_EQ(pinned_at(25), "missing DYNAMIC-1");
+    EXPECT_EQ(pinned_at(30), "permitted");
+}
+
+TEST_F(ValidatorTest, RequiresTheRetryOfAMessageWhoseRequestStaysBehind) {
+    set_up({dynamic_route()}, {send(0, "m"), event(10, DatabaseMoved{{at_shop, "Shop"}, at_hub}), end(400)});
+    EXPECT_EQ(verdict({route_request(0)}), "missing DYNAMIC-1");
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    EXPECT_EQ(verdict({route_request(0)}), "permitted");
+}
+
+TEST_F(ValidatorTest, DoesNotTakeADatabaseForAwayBecauseItMovedBeforeTheMessageWasSent) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    set_up({dynamic_route()}, {event(0, DatabaseMoved{{at_shop, "Shop"}, at_hub}), send(0, "m"),
+                               request_ended(1, at_hub), request_ended(50, at_hub), end(400)});
+    EXPECT_EQ(verdict({route_request(0, "hub")}), "missing DYNAMIC-1");
+}
+
+// While its database was at the hub, m may have been delayed again without a step.
+TEST_F(ValidatorTest, LetsAMessageWaitForARequestAtAnotherHostOfItsDatabase) {
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    add_second_conversation();
+    set_up({}, {send(10, "m"), event(10, DatabaseMoved{{at_shop, "Shop"}, at_hub}),
+                create_route(10, dynamic_route(), {at_hub, "Shop"}),
+                event(120, DatabaseMoved{{at_hub, "Shop"}, at_shop}), create_route(120, route_to("store")),
+                end(600)});
+    auto const delayed = step(10, "shop", "m", Kind::delay);
+    EXPECT_EQ(verdict({delayed}), "missing DELAY-1");
+    for (Seconds const when : {10, 15}) {
+        auto const other =
+            parts.events.insert(parts.events.begin() + 3, event(when, SendMessage{"other", 1}));
+        EXPECT_EQ(verdict({delayed, route_request(when, "hub", "other")}), "permitted");
+        parts.events.erase(other);
+    }
+}
+
+TEST_F(ValidatorTest, RequiresARetryDuringARequestOnlyUntilItEnds) {
+    set_up_local({dynamic_route()},
+                 {send(0, "m"), create_route(10, route("Here").to("OrderParts")), end(150)});
+    EXPECT_EQ(verdict({route_request(0)}), "missing DELAY-1");
+
+    set_up({dynamic_route(), catch_all_route()}, {send(0, "m"), request_ended(100), end(189)});
+    EXPECT_EQ(verdict({route_request(0)}), "permitted");
+    parts.events.push_back(end(190));
+    EXPECT_EQ(verdict({route_request(0)}), "missing DYNAMIC-1");
+}
+
+TEST_F(ValidatorTest, PostponesARequestForThatOfAnotherServiceOnlyUnderThatReading) {
+    auto const ending_at = [&](Seconds when) {
+        ServiceName const other("Billing");
+        set_up({}, {send(0, "m"), create_route(10, dynamic_route()), event(300, RequestEnded{at_shop, other}),
+                    end(when)});
+        auto& shop = parts.instances[at_shop].instance;
+        shop = with_pending_requests(shop, {other});
+        return verdict({step(0, "shop", "m", Kind::delay)});
+    };
+    EXPECT_EQ(ending_at(389), "missing DYNAMIC-1");
+    profile.decision.prefer(Reading::pending_request_for, 1);
+    EXPECT_EQ(ending_at(389), "permitted");
+    EXPECT_EQ(ending_at(390), "missing DYNAMIC-1");
+}
+
+// The end of the first request restarts the timeout of m without a step, unless m was delayed after it.
+TEST_F(ValidatorTest, AcceptsAnImmediateRequestByAMessageThatAnEarlierRequestResumed) {
+    add_second_conversation();
+    auto const delayed_at = [&](Seconds when) {
+        set_up({}, {request_ended(10), send(when, "m"), create_route(15, dynamic_route()),
+                    event(20, SendMessage{"other", 1}), request_ended(25)});
+        auto& shop = parts.instances[at_shop].instance;
+        shop = with_pending_requests(shop, {ServiceName("OrderParts")});
+        return verdict(
+            {step(when, "shop", "m", Kind::delay), route_request(20, "shop", "other"), route_request(25)});
+    };
+    EXPECT_EQ(delayed_at(11), "permitted");
+    EXPECT_EQ(delayed_at(12), "2 DYNAMIC-1");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

@@ -21,7 +21,7 @@ public:
         events.insert(events.end(), {reply(30, "own", at_store), reply(30, "other", at_hub)});
         events.insert(events.end(), after.begin(), after.end());
         set_up({route_to("store")}, std::move(events));
-        parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+        add_depot();
     }
     static Event reply(Seconds when, std::string name, InstanceNumber from) {
         return event(when, SendMessage{std::move(name), 0, SentBy::target, Endpoint{from, "Parts"}});
@@ -113,7 +113,7 @@ public:
         set_up({route_to("store")},
                {send(0, "first"), event(5, RouteAltered{{at_shop, "Shop"}, route_to("depot")}), send(10, "m"),
                 reply(15, "r"), event(20, Acknowledge{"first"}), event(30, Acknowledge{"m"})});
-        parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+        add_depot();
     }
     static Event reply(Seconds when, std::string name) {
         return event(when, SendMessage{std::move(name), 0, SentBy::target, Endpoint{at_hub, "Parts"}});
@@ -221,7 +221,7 @@ public:
         events.insert(events.begin(), send(0, "m"));
         set_up({route_to("store"), route("Other").to("OrderParts").at(address_of("depot"))},
                std::move(events));
-        parts.instances[at_hub] = instance("depot", {target(guid_2).routing_by({return_route()})});
+        add_depot();
         parts.parameters.resend_after = {60};
     }
     [[nodiscard]] std::string with_depot_at(Seconds when, History const& rest) const {
