@@ -156,9 +156,9 @@ private:
             return std::nullopt;
         }
         auto candidates = optional_candidates(state_, message_, copies_, arrival, is_receipt);
-        if (candidates.empty()) {
+        if (candidates.empty() && copies_.part == Part::message) {
             // It may be the duplicate of an earlier copy whose arrival was left out too.
-            assume_arrival(state_, message_, copies_, copies_.at, arrival);
+            assume_hold(state_, message_, copies_.at, arrival);
             candidates = optional_candidates(state_, message_, copies_, arrival, is_receipt);
         }
         if (candidates.empty() && !copies_.may_oldest_be_lost())

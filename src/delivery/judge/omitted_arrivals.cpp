@@ -1,6 +1,7 @@
 #include "delivery/judge/omitted_arrivals.hpp"
 
 #include <algorithm>
+#include <cstdint>
 
 #include "delivery/judge/effects.hpp"
 #include "delivery/judge/omitted_retries.hpp"
@@ -8,17 +9,20 @@
 namespace ssbroute::delivery::judge {
 namespace {
 
+enum class Wanted : std::uint8_t { any_arrival, first_arrival };
+
 class ArrivalSearch {
 public:
     ArrivalSearch(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
-                  UtcTime now, UtcTime seen_at)
+                  UtcTime now, UtcTime seen_at, Wanted wanted = Wanted::any_arrival)
         : state_(state),
           time_(state.chronology),
           message_(message),
           copies_(copies),
           instance_(instance),
           now_(now),
-          seen_at_(seen_at) {}
+          seen_at_(seen_at),
+          wanted_(wanted) {}
 
     // The candidates for an omitted arrival, or none.
     std::vector<CandidateStep> find() {
@@ -46,9 +50,14 @@ private:
     [[nodiscard]] bool is_here(CandidateStep const& one) const {
         return state_.may_be_at(one.database.database, instance_, seen_at_);
     }
+    [[nodiscard]] bool is_first_arrival(CandidateStep const& one) const {
+        return is_receipt(one) && message_.receipt(one.database) == nullptr;
+    }
     std::vector<CandidateStep> arrivals_at(UtcTime at) {
-        return optional_candidates(state_, message_, copies_, at,
-                                   [&](CandidateStep const& one) { return is_receipt(one) && is_here(one); });
+        return optional_candidates(state_, message_, copies_, at, [&](CandidateStep const& one) {
+            return (wanted_ == Wanted::first_arrival ? is_first_arrival(one) : is_receipt(one)) &&
+                   is_here(one);
+        });
     }
 
     // The time from which an arrival may have gone without an acknowledgement: it needs an event, an outage
@@ -72,9 +81,8 @@ private:
         bool has_found_any = false;
         for (auto const at : retry_times(time_, since, now_)) {
             auto candidates =
-                optional_candidates(state_, message_, copies_, at, [&](CandidateStep const& one) {
-                    return is_receipt(one) && message_.receipt(one.database) == nullptr;
-                });
+                optional_candidates(state_, message_, copies_, at,
+                                    [&](CandidateStep const& one) { return is_first_arrival(one); });
             has_found_any = has_found_any || !candidates.empty();
             if (!has_found_any) copies_.searched_until = at;
             std::erase_if(candidates, [&](CandidateStep const& one) { return !is_here(one); });
@@ -93,6 +101,7 @@ private:
     InstanceNumber instance_;
     UtcTime now_;
     UtcTime seen_at_;
+    Wanted wanted_;
 };
 
 }  // namespace
@@ -102,6 +111,14 @@ void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies,
     auto const candidates =
         ArrivalSearch(state, message, copies, instance, now, seen_at.value_or(now)).find();
     if (!candidates.empty()) record_step(state, message, candidates, candidates.front().step, Logged::no);
+}
+
+void assume_hold(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime now) {
+    for (auto& copies : message.copies) {
+        auto const candidates =
+            ArrivalSearch(state, message, copies, instance, now, now, Wanted::first_arrival).find();
+        if (!candidates.empty()) record_step(state, message, candidates, candidates.front().step, Logged::no);
+    }
 }
 
 void excuse_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,

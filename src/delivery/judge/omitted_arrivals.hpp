@@ -27,6 +27,10 @@ inline bool is_receipt(CandidateStep const& candidate) { return candidate.effect
 void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
                     UtcTime now, std::optional<UtcTime> seen_at = std::nullopt);
 
+/// The same for a duplicate at `instance`, which only the first arrival in a database explains. Any copy may
+/// have been held.
+void assume_hold(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime now);
+
 /// For a step that has another explanation too: keeps a copy that may have arrived, but requires no retry.
 void excuse_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
                     UtcTime now);

@@ -97,6 +97,8 @@ enum class Omission : std::uint8_t {
     covering_step,
     // The same, and the message's arrival in the database that sent that acknowledgement.
     covered_arrival,
+    // The `hold` that makes the step a `duplicate`, although the copy is here.
+    hold,
     // A `hold` and its `duplicate`, or arrivals in two databases.
     two_arrivals,
 };
@@ -109,6 +111,7 @@ constexpr std::array omissions = {Omission::none,
                                   Omission::spare_acknowledgement,
                                   Omission::covering_step,
                                   Omission::covered_arrival,
+                                  Omission::hold,
                                   Omission::two_arrivals};
 
 class StepCheck {
@@ -160,7 +163,8 @@ private:
             case Omission::covering_step:
             case Omission::covered_arrival:
                 return is_acknowledgement && step_.kind == ObservationKind::acknowledge && is_at_sender();
-            case Omission::two_arrivals: return is_acknowledgement || is(ObservationKind::duplicate);
+            case Omission::hold: return is(ObservationKind::duplicate);
+            case Omission::two_arrivals: return is_acknowledgement;
         }
         return false;
     }
@@ -181,6 +185,7 @@ private:
                     assume_arrivals_at(host);
                 record_acknowledge_events(state_, message_, time_.latest(step_.at));
                 break;
+            case Omission::hold: assume_hold(state_, message_, instance_, step_.at); break;
             case Omission::two_arrivals:
                 assume_first_arrival();
                 assume_arrivals_at(instance_);

@@ -273,5 +273,37 @@ TEST_F(ValidatorTest, KeepsAnInferredArrivalOnlyIfItsTransactionCommits) {
     }
 }
 
+// A resend of n can have been held after the restore, and another can have been a duplicate before it.
+TEST_F(ValidatorTest, InfersAHoldInARestoredDatabaseFromItsDuplicate) {
+    parts.parameters = {};
+    set_up_local({route("Local")},
+                 {send(0, "m"), send(0, "n"),
+                  event(10, IdentifierChanged{{at_shop, "Parts"}, BrokerIdentifier(guid_2)})});
+    auto const arrives = [](Seconds when, std::string message, Kind kind) {
+        return step(when, "shop", std::move(message), kind, "Parts");
+    };
+    History const first = {arrives(0, "m", Kind::deliver), arrives(0, "n", Kind::deliver)};
+    EXPECT_EQ(verdict(joined({first, {arrives(15, "m", Kind::deliver), arrives(20, "n", Kind::duplicate)}})),
+              "permitted");
+    EXPECT_EQ(verdict(joined({first, {arrives(20, "m", Kind::duplicate)}})), "2 ORDER-1");
+}
+
+// The store held n before it failed over, so the resend is a duplicate at the spare.
+TEST_F(ValidatorTest, InfersAHoldAtTheFormerPrincipalFromAResendWithoutAStep) {
+    parts.parameters.resend_after = {60};
+    auto const leaves = [](Seconds when, std::string message, std::string to) {
+        return step(when, "shop", std::move(message), Kind::send, std::move(to));
+    };
+    auto const at_spare_as = [](Seconds when, std::string message) {
+        return step(when, "spare", std::move(message), Kind::deliver, "Parts");
+    };
+    set_up({route_to("store")}, {cut(0), send(0, "m"), repair(5), send(10, "n"), fail_over(20),
+                                 alter_route(20, route_to("spare"))});
+    EXPECT_EQ(verdict({step(0, "shop", "m", Kind::unreachable, "store"), leaves(10, "n", "store"),
+                       leaves(30, "m", "spare"), at_spare_as(30, "m"), leaves(40, "n", "spare"),
+                       at_spare_as(50, "n")}),
+              "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test
