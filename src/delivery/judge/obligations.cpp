@@ -214,6 +214,12 @@ private:
         });
     }
 
+    [[nodiscard]] bool has_acknowledge_event(UtcTime at) const {
+        auto const events = time_.acknowledge_events(time_.id_of(message_.key));
+        return std::any_of(events.begin(), events.end(),
+                           [&](std::size_t event) { return time_.time_of(event) == at; });
+    }
+
     // Part of FORWARD-2. An outage can lose a copy, unless it was over before the copy left or was created.
     [[nodiscard]] bool may_be_down(UtcTime arrival) const {
         auto const until = time_.earliest(first_step_deadline());
@@ -222,8 +228,9 @@ private:
             return copies_.may_oldest_be_lost() &&
                    time_.next_crash(copies_.at, arrival) <= time_.latest(until);
         // Only an event can create a copy at an instance that is down.
-        bool const follows_step =
-            state_.parameters().acknowledgements == Acknowledgements::at_once || copies_.part == Part::error;
+        bool const follows_step = copies_.part == Part::error ||
+                                  (state_.parameters().acknowledgements == Acknowledgements::at_once &&
+                                   !has_acknowledge_event(arrival));
         auto const may_lose = [&](InstanceNumber host, NetworkView view) {
             // The sender's copy survives an outage, so only an outage at the time of sending counts.
             if (copies_.is_senders()) return time_.network(view).instance(host).reach == Reach::down;

@@ -111,6 +111,18 @@ TEST_F(ValidatorTest, AnAcknowledgeEventDuringAnOutageNeedsNoStep) {
     EXPECT_EQ(verdict(direct(0)), "permitted");
 }
 
+TEST_F(ValidatorTest, AnOutageExcusesAnAcknowledgeEventThatFollowsAnImmediateAcknowledgement) {
+    parts.parameters.acknowledgements = Acknowledgements::at_once;
+    auto const with_outage_of = [&](InstanceNumber stopped) {
+        set_up({route_to("store")}, {send(0, "m"), down(100, stopped), acknowledge(200), end(900)});
+        parts.instances[at_store] = instance("store", {target(guid_1).routing_by({})});
+        parts.instances.pop_back();
+        return verdict(joined({direct(0), {answer(0, "store", Kind::drop)}}));
+    };
+    EXPECT_EQ(with_outage_of(at_store), "permitted");
+    EXPECT_EQ(with_outage_of(at_hub), "missing ACK-1");
+}
+
 TEST_F(ValidatorTest, AnAcknowledgementMayLeaveFor90SecondsAfterARestart) {
     set_up({route_to("store")},
            {send(0, "m"), cut(5), acknowledge(10), down(20, at_store), up(30, at_store), repair(40)});
