@@ -310,7 +310,9 @@ private:
     }
 
     void consume() {
-        copies_.may_be_held = false;
+        // Copies with different headers are routed separately, so another one may still be held.
+        if (copies_.origin || copies_.waiting == 1 || copies_.headers.size() == 1)
+            copies_.may_be_held = false;
         copies_.retry.reset();
         copies_.unfinished.reset();
         copies_.awaited_request.reset();

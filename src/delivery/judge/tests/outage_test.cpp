@@ -40,6 +40,23 @@ TEST_F(ValidatorTest, AnEarlierOutageDoesNotExcuseTheRetryOfMergedCopies) {
     EXPECT_EQ(verdict({to_hub(30), blocked_at_hub(30), to_hub(40)}), "missing FORWARD-2");
 }
 
+TEST_F(ValidatorTest, AForwarderMayStillHoldACopyWithAnotherIdentifier) {
+    parts.parameters.resend_after = {300};
+    auto const to = [](std::string const& name, std::string identifier) {
+        return route("Out").to("OrderParts").with(std::move(identifier)).at(address_of(name));
+    };
+    auto const with_resend_to = [&](std::string const& identifier) {
+        set_up({to("hub", guid_1)}, {down(0, at_store), send(0, "m"), alter_route(5, to("hub", identifier)),
+                                     alter_route(15, to("store", guid_2), {at_hub, "msdb"}), end(40)});
+        parts.instances[at_hub] =
+            forwarder("hub", {route("Local"), to("store", guid_1), route_to("store", guid_2)});
+        return verdict({to_hub(0), blocked_at_hub(0), to_hub(10), blocked_at_hub(10),
+                        step(20, "hub", "m", Kind::drop), to_hub(30)});
+    };
+    EXPECT_EQ(with_resend_to(guid_2), "permitted");
+    EXPECT_EQ(with_resend_to(guid_1), "missing FORWARD-2");
+}
+
 TEST_F(ValidatorTest, AnOutageWithinTheToleranceMayHideTheFirstStepOfACopy) {
     auto const with_outage = [&](Seconds when) {
         set_up({route_to("hub")},
