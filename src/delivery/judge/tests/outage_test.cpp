@@ -57,6 +57,21 @@ TEST_F(ValidatorTest, AForwarderMayStillHoldACopyWithAnotherIdentifier) {
     EXPECT_EQ(with_resend_to(guid_1), "missing FORWARD-2");
 }
 
+TEST_F(ValidatorTest, AForwarderHoldsNothingOnceTheCopiesWithBothIdentifiersAreDropped) {
+    parts.parameters.resend_after = {300};
+    auto const to_hub_with = [](std::string identifier) {
+        return route("Out").to("OrderParts").with(std::move(identifier)).at(address_of("hub"));
+    };
+    set_up({to_hub_with(guid_1)}, {down(0, at_store), send(0, "m"), alter_route(5, to_hub_with(guid_2)),
+                                   drop_route(15, "Out", {at_hub, "msdb"}), end(40)});
+    parts.instances[at_hub] = forwarder("hub", {route("Local"), route_to("store")});
+    auto const dropped = [&](Seconds when) { return step(when, "hub", "m", Kind::drop); };
+    std::vector const both_dropped{to_hub(0),          blocked_at_hub(0), to_hub(10),
+                                   blocked_at_hub(10), dropped(20),       dropped(20)};
+    EXPECT_EQ(verdict(joined({both_dropped, {to_hub(30), dropped(30)}})), "permitted");
+    EXPECT_EQ(verdict(joined({both_dropped, {to_hub(30)}})), "missing FORWARD-2");
+}
+
 TEST_F(ValidatorTest, AnOutageWithinTheToleranceMayHideTheFirstStepOfACopy) {
     auto const with_outage = [&](Seconds when) {
         set_up({route_to("hub")},
