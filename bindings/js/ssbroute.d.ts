@@ -203,6 +203,8 @@ export interface Remark {
 
 /** The instances that scripts and exports describe. */
 export interface Import {
+    /** The version of the format. Releases before 0.13.0 did not write it. */
+    ssbroute_import?: 1 | null;
     instances: { name: string; instance: Instance }[];
     /** Messages that scripts would send, and those that wait in `sys.transmission_queue`. */
     messages?: (Message & { instance?: string | null; from_service_name?: string | null; transmission_status?: string | null })[] | null;

@@ -86,7 +86,7 @@ TEST_F(Assessing, ATraceAgreesThatNoBrokerRunsInARestrictedDatabase) {
 
 TEST_F(Assessing, EveryReasonHasTextsThatCanBeFilledIn) {
     auto const all = estate();
-    for (int number = 0; number <= static_cast<int>(DoubtReason::mirror_is_forwarder); ++number) {
+    for (int number = 0; number < static_cast<int>(DoubtReason::count); ++number) {
         Doubt const doubt{{"a.sql", 1}, "subject", static_cast<DoubtReason>(number), {}, "shop"};
         auto const& texts = reason_entry(doubt.reason);
         EXPECT_NE(sentence(doubt), "") << number;

@@ -12,17 +12,17 @@
 #include "formats/json/object_reader.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "model/ascii.hpp"
-#include "model/stand_in.hpp"
 
 namespace ssbroute::formats {
 namespace {
 
+constexpr int import_format = 1;
+
 Expected<DoubtReason> read_assumption_id(Json const& value) {
-    if (value.is_string())
-        for (auto const reason : {DoubtReason::routes_assumed, DoubtReason::services_assumed,
-                                  DoubtReason::port_assumed, DoubtReason::statement_not_evaluated,
-                                  DoubtReason::names_merged, DoubtReason::lifetimes_assumed})
-            if (value.get_ref<std::string const&>() == reason_entry(reason).id) return reason;
+    auto const reason = value.is_string() ? reason_with_id(value.get<std::string>()) : std::nullopt;
+    if (reason == DoubtReason::statement_not_evaluated ||
+        (reason && reason_entry(*reason).effect == Effect::listed))
+        return *reason;
     return tl::unexpected(Error{"", expected_but_found("the id of an assumption", value)});
 }
 
@@ -166,13 +166,10 @@ void mark_placeholders(std::set<std::string> const& placeholders, Import& import
     for (auto& one : import.messages) mark(one.message.to_broker_instance);
 }
 
-// Set if any identifier is spelled like a placeholder. An empty list tells a reader that none of them is one.
-std::optional<std::set<std::string>> placeholders_in(Import const& import) {
-    std::optional<std::set<std::string>> found;
+std::set<std::string> placeholders_in(Import const& import) {
+    std::set<std::string> found;
     auto const add = [&](std::optional<BrokerIdentifier> const& one) {
-        if (!one || !has_stand_in_identifier(one->text())) return;
-        if (!found) found.emplace();
-        if (one->is_placeholder()) found->insert(one->text());
+        if (one && one->is_placeholder()) found.insert(one->text());
     };
     for (auto const& one : import.instances)
         for (auto const& database : one.instance.databases()) {
@@ -205,7 +202,13 @@ OrderedJson write_assumption(Doubt const& assumption) {
 }
 
 Expected<Import> read_import(Json const& value) {
-    ObjectReader reader(value, {"instances", "messages", "reported", "placeholders"});
+    // This comes first, because a later format may have members that are unknown here.
+    if (has_format_number(value) && value[format_member] != import_format)
+        return tl::unexpected(
+            Error{pointer_token(format_member),
+                  expected_but_found(fmt::format("format {}", import_format), value[format_member]) +
+                      "; upgrade ssbroute, or import the original files again"});
+    ObjectReader reader(value, {format_member, "instances", "messages", "reported", "placeholders"});
     Import import;
     import.instances = reader.list("instances", reader.require("instances"), read_imported_instance);
     auto messages = reader.list("messages", reader.find("messages"), read_imported_message);
@@ -214,12 +217,13 @@ Expected<Import> read_import(Json const& value) {
     if (reader.fault()) return tl::unexpected(*reader.fault());
     if (auto fault = put_together(import, std::move(messages))) return tl::unexpected(std::move(*fault));
     mark_placeholders(saved_placeholders(value), import);
-    migrate(import);
+    if (!has_format_number(value)) migrate(import);
     return import;
 }
 
 OrderedJson write_import(Import const& import) {
-    OrderedJson value = {{"instances", OrderedJson::array()},
+    OrderedJson value = {{format_member, import_format},
+                         {"instances", OrderedJson::array()},
                          {"messages", OrderedJson::array()},
                          {"reported", OrderedJson::array()}};
     for (auto const& one : import.instances) value["instances"].push_back(write_imported_instance(one));
@@ -228,7 +232,8 @@ OrderedJson write_import(Import const& import) {
         auto& written = value["reported"].emplace_back(write_reported(reported));
         if (reported.kind == RemarkKind::dialog_not_evaluated) written["is_dialog"] = true;
     }
-    if (auto const placeholders = placeholders_in(import)) value["placeholders"] = *placeholders;
+    if (auto const placeholders = placeholders_in(import); !placeholders.empty())
+        value["placeholders"] = placeholders;
     return value;
 }
 

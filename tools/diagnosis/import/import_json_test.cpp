@@ -63,7 +63,8 @@ TEST(WriteImport, HasItsListsEvenWhereTheyAreEmpty) {
     auto const written = write_import(
         read(R"({"instances": [{"name": "A", "instance": {"databases": [{"name": "msdb"}]}}]})"));
     EXPECT_EQ(to_line(written),
-              R"({"instances":[{"name":"A","instance":{"databases":[{"name":"msdb","routes":[]}]}}],)"
+              R"({"ssbroute_import":1,)"
+              R"("instances":[{"name":"A","instance":{"databases":[{"name":"msdb","routes":[]}]}}],)"
               R"("messages":[],"reported":[]})");
 }
 
@@ -105,6 +106,23 @@ TEST(Migration, MarksAnUnevaluatedDialogAsOmittedInput) {
     EXPECT_FALSE(read(saved.dump()).reported.at(0).is_omission);
     saved["reported"][0]["message"] = "dialog not evaluated: @to is only known at run time";
     EXPECT_TRUE(read(saved.dump()).reported.at(0).is_omission);
+}
+
+TEST(Migration, LeavesAnImportWithAFormatNumberAlone) {
+    auto saved = parse_json(everything).value();
+    saved["ssbroute_import"] = 1;
+    saved["reported"][0]["message"] = "dialog not evaluated: @to is only known at run time";
+    saved["instances"][0]["facts"]["hosts"] = {"A", "a.live.test"};
+    auto const import = read(saved.dump());
+    EXPECT_FALSE(import.reported.at(0).is_omission);
+    EXPECT_THAT(import.instances.at(0).background.facts.merged_names, testing::IsEmpty());
+}
+
+TEST(ReadImport, ReportsALaterFormatBeforeItsUnknownMembers) {
+    auto const result = read_import(parse_json(R"({"ssbroute_import": 2, "clusters": []})").value());
+    ASSERT_FALSE(result);
+    EXPECT_EQ(result.error().where, "/ssbroute_import");
+    EXPECT_THAT(result.error().message, testing::HasSubstr("upgrade ssbroute"));
 }
 
 std::optional<Error> fault_of_import(std::string const& text) {

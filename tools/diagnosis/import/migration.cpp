@@ -4,6 +4,7 @@
 #include <map>
 #include <string_view>
 
+#include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
@@ -50,6 +51,26 @@ void restore_described_services(ImportedInstance& saved) {
     for (auto const& named : facts.databases) facts.describes_services |= !named.second.services.empty();
 }
 
+// Only the places of databases and services showed which scripts describe them.
+void restore_describing_files(ImportedInstance& saved) {
+    auto& facts = saved.background.facts;
+    std::set<std::string> const unnamed(facts.unnamed_scripts.begin(), facts.unnamed_scripts.end());
+    auto& files = facts.describing_files;
+    if (unnamed.empty() || !files.empty()) return;
+    for (auto const& [name, known] : facts.databases) {
+        if (auto const& file = known.place.file; !file.empty()) {
+            files[name].push_back(file);
+            if (!unnamed.contains(file)) files[name].emplace_back(any_name);
+        }
+        for (auto const& service : known.services)
+            if (auto const& script = service.second.place.file;
+                unnamed.contains(script) && name != unnamed_database &&
+                (files.contains(name) ? !diagnosis::is_one_of(script, facts.reconnecting_scripts)
+                                      : !is_system_database(name)))
+                files[name].push_back(script);
+    }
+}
+
 // Only its wording showed that a remark was about omitted input.
 void restore_omission(Reported& saved) {
     if (!saved.message.starts_with("dialog not evaluated: ")) return;
@@ -58,6 +79,10 @@ void restore_omission(Reported& saved) {
 }
 
 // The JSON has not been validated yet.
+bool has_member(Json const& object, char const* name) {
+    return object.contains(name) && !object[name].is_null();
+}
+
 Json const& array_in(Json const& object, char const* name) {
     static Json const none = Json::array();
     return object.contains(name) && object[name].is_array() ? object[name] : none;
@@ -108,6 +133,8 @@ std::set<std::string> restore_placeholders(Json const& import) {
 
 }  // namespace
 
+bool has_format_number(Json const& import) { return has_member(import, format_member); }
+
 // Only its wording showed the reason. These sentences are frozen, unlike those in the table of reasons.
 void restore_reason(Doubt& saved) {
     static std::map<std::string_view, DoubtReason> const reasons = {
@@ -122,7 +149,7 @@ void restore_reason(Doubt& saved) {
 }
 
 std::set<std::string> saved_placeholders(Json const& import) {
-    if (!import.contains("placeholders") || import["placeholders"].is_null())
+    if (!has_format_number(import) && !has_member(import, "placeholders"))
         return restore_placeholders(import);
     std::set<std::string> placeholders;
     for (auto const& one : array_in(import, "placeholders"))
@@ -135,6 +162,7 @@ void migrate(Import& import) {
         restore_doubts(one);
         restore_merged_names(one);
         restore_described_services(one);
+        restore_describing_files(one);
     }
     for (auto& one : import.reported) restore_omission(one);
 }

@@ -9,7 +9,12 @@
 
 namespace ssbroute::formats {
 
-/// A saved import has no version, so each step recognizes an earlier form by what it lacks.
+inline constexpr auto format_member = "ssbroute_import";
+
+/// Releases before 0.13.0 saved no format number.
+bool has_format_number(Json const& import);
+
+/// For an import without a format number. Each step recognizes an earlier form by what it lacks.
 void migrate(Import& import);
 
 /// For a doubt that was saved without a reason.

@@ -220,9 +220,9 @@ constexpr std::array reason_entries = {
 constexpr bool has_each_reason_in_order() {
     for (std::size_t i = 0; i < reason_entries.size(); ++i)
         if (reason_entries[i].reason != static_cast<R>(i)) return false;
-    return reason_entries.back().reason == R::mirror_is_forwarder;
+    return reason_entries.size() == static_cast<std::size_t>(R::count);
 }
-static_assert(has_each_reason_in_order());
+static_assert(has_each_reason_in_order(), "each DoubtReason needs a row, in the order of the enumeration");
 
 }  // namespace
 

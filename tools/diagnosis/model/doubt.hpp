@@ -75,6 +75,8 @@ enum class DoubtReason : std::uint8_t {
     listener_not_listed,
     principal_not_given,
     mirror_is_forwarder,
+    // Not a reason. It stays last, so that a reason without a row in the table does not compile.
+    count,
 };
 
 /// What a doubt does to a result that depends on it. From `unconfirmed` on, each includes the one before.

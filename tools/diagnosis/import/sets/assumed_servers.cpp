@@ -90,27 +90,15 @@ void AssumedServers::add_script(ImportedSource const& source, bool is_assumed, S
     evidence.assumed_files.push_back(std::move(changes));
 }
 
-// Earlier releases saved no describing files, so the places of databases and services stand in for them.
 void AssumedServers::add_saved(std::string const& file, ImportedInstance const& saved) {
     auto& evidence = servers_[saved.name];
     auto const& facts = saved.background.facts;
-    std::set<std::string> const unnamed(facts.unnamed_scripts.begin(), facts.unnamed_scripts.end());
     evidence.is_named = saved.name != local_server || facts.server_name;
     evidence.files.insert(facts.describing_files.begin(), facts.describing_files.end());
     for (auto const& database : saved.instance.databases()) {
         evidence.exported.insert(database.name);
-        if (!facts.describing_files.empty()) continue;
-        auto const& known = values_of(facts.databases, database.name);
-        if (unnamed.empty()) evidence.add(database.name, file, false);
-        if (!known.place.file.empty())
-            evidence.add(database.name, known.place.file, unnamed.contains(known.place.file));
-        for (auto const& service : known.services)
-            if (auto const& script = service.second.place.file;
-                unnamed.contains(script) && database.name != unnamed_database &&
-                (evidence.files.contains(database.name)
-                     ? !diagnosis::is_one_of(script, facts.reconnecting_scripts)
-                     : !is_system_database(database.name)))
-                evidence.add(database.name, script, true);
+        if (facts.describing_files.empty() && facts.unnamed_scripts.empty())
+            evidence.add(database.name, file, false);
     }
 }
 
@@ -183,9 +171,8 @@ void AssumedServers::record(Import& import) const {
         auto const& evidence = values_of(servers_, one.name);
         auto& facts = one.background.facts;
         auto files = evidence.describing_files(one.instance);
-        // Without them, a saved import with unnamed scripts would be taken for one of an earlier release.
-        bool const is_needed =
-            !has_common_file(files) || (files.size() > 1 && !facts.unnamed_scripts.empty());
+        // A file that is given after the saved import may be for another server than its unnamed scripts.
+        bool const is_needed = !has_common_file(files) || !facts.unnamed_scripts.empty();
         facts.describing_files = is_needed ? std::move(files) : decltype(files)();
         for (auto& file : evidence.questionable_files(import, one.instance))
             question.files.push_back(std::move(file));

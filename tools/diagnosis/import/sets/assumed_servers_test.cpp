@@ -71,6 +71,7 @@ TEST(TwoDatabases, StayApartInASavedImportWithoutDescribingFiles) {
     auto json = Json::parse(
         saved({script_for("East", "CREATE DATABASE East"), script_for("West", "CREATE DATABASE West")}).text);
     ASSERT_EQ(json["instances"][0]["facts"].erase("describing_files"), 1);
+    json.erase("ssbroute_import");
     EXPECT_FALSE(are_together({{"old.json", json.dump()}}));
 }
 

@@ -300,6 +300,7 @@ TEST(Doubt, LowersALintFindingAboutTheDoubtedFactToANote) {
 
 TEST(Doubt, IsRestoredFromAnImportOfAnEarlierRelease) {
     auto saved = formats::write_import(import_of({{"s.sql", working_setup}}));
+    saved.erase("ssbroute_import");
     saved["instances"][0]["assumptions"].push_back(
         {{"id", "statement-not-evaluated"}, {"database", "Yard"}, {"message", "x"}});
     EXPECT_EQ(verdicts_of({{"i.json", formats::to_line(saved)}}), "++?");

@@ -50,6 +50,7 @@ TEST(ServerWithoutServices, IsBlockedOnceTheInputHasCreatedAny) {
 TEST(ServerWithoutServices, IsToldByItsServicesInAnImportOfAnEarlierRelease) {
     auto json = formats::write_import(import_of({sender("USE Shop CREATE SERVICE Other ON QUEUE Q")}));
     ASSERT_EQ(json["instances"][0]["facts"].erase("describes_services"), 1U);
+    json.erase("ssbroute_import");
     EXPECT_EQ(verdicts_of({{"old.json", json.dump()}}), "-");
 }
 

@@ -82,6 +82,7 @@ TEST(Placeholder, IsNeverAnIdentifierThatTheInputGives) {
 Source without_list(Source const& import) {
     auto json = formats::Json::parse(import.text);
     json.erase("placeholders");
+    json.erase("ssbroute_import");
     return {import.name, json.dump()};
 }
 
