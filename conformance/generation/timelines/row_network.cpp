@@ -155,7 +155,12 @@ std::optional<Route> RowNetwork::route(std::string const& table, std::string con
     auto const& site = *to.site;
     auto const& host = next_hop.empty() ? site.routed_host : next_hop;
     auto made = service_route("To" + to.label, to.service, host == here ? Address("LOCAL") : address(host));
-    if (&to == &neighbor_initiator || &to == &neighbor_target) return made;
+    if (&to == &neighbor_initiator || &to == &neighbor_target) {
+        // A forwarder has the routes of both conversations in one table.
+        if (row_.trap == Trap::same_route_names && !has_host(forwarders_, table))
+            made.name = "To" + (&to == &neighbor_target ? target : initiator).label;
+        return made;
+    }
 
     auto const is = [&](Kind kind) { return holds(kind, table, to.label) || holds(kind, table); };
     if (is(Kind::dropped)) return std::nullopt;

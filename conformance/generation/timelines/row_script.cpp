@@ -261,7 +261,8 @@ private:
         auto const table = table_at(fault.place);
         auto const& party = network_.party(fault.place);
         switch (fault.kind) {
-            case FaultKind::none: break;
+            case FaultKind::none:
+            case FaultKind::count: break;
             case FaultKind::restart:
             case FaultKind::crash_failover: schedule_outage(table, period); break;
             case FaultKind::failover:
@@ -365,7 +366,8 @@ private:
             if (row_.waits_in_transit()) change(seal());
         };
         switch (row_.activity) {
-            case Activity::quiet: return;
+            case Activity::quiet:
+            case Activity::count: return;
             case Activity::trickle: return send_past_seal(main_, sender());
             case Activity::twin_trickle: return send_past_seal(twin_, sender());
             case Activity::new_conversations:

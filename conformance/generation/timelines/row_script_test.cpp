@@ -59,6 +59,7 @@ public:
             case State::out_of_order: EXPECT_TRUE(any(hold, "c-")); break;
             case State::held_at_forwarder: EXPECT_TRUE(is_blocked(false)); break;
             case State::delayed_in_transit: EXPECT_TRUE(has(delay, false)); break;
+            case State::count: FAIL();
             case State::outrun: EXPECT_TRUE(is_blocked(false) && any(pin, "c-m92")); break;
         }
     }

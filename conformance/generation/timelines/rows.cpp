@@ -1,11 +1,14 @@
 #include "conformance/generation/timelines/rows.hpp"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <functional>
 #include <initializer_list>
+#include <iterator>
 #include <map>
+#include <set>
 #include <sstream>
 #include <utility>
 
@@ -36,25 +39,29 @@ Value value_of(T Row::*member, T value, std::string word) {
             [=](Row const& row) { return row.*member == value; }};
 }
 
-// The words are in the order of the enumerators.
 template <typename Enum>
-Table table(std::string_view name, Enum Row::*member, std::initializer_list<char const*> words) {
+constexpr auto count_of = static_cast<std::size_t>(Enum::count);
+
+// The words are in the order of the enumerators.
+template <typename Enum, typename... Words>
+Table table(std::string_view name, Enum Row::*member, Words const&... words) {
+    static_assert(sizeof...(words) == count_of<Enum>, "each enumerator needs a word");
     Table made{name, {}};
-    for (auto const* word : words)
+    for (auto const* word : {std::data(words)...})
         made.values.push_back(value_of(member, static_cast<Enum>(made.values.size()), word));
     return made;
 }
 
-// Has each kind of fault up to `last`, at each place where it can occur.
+// Has each kind of fault that is not `omitted`, at each place where it can occur.
 Table fault_table(std::string_view name, Fault Row::*member, char const* plain, char const* prefix,
-                  FaultKind last) {
+                  std::set<FaultKind> const& omitted = {}) {
     using enum Place;
     struct Entry {
         FaultKind kind = FaultKind::none;
         char const* word = nullptr;
         std::vector<Place> places;
     };
-    std::vector<Entry> const entries = {
+    auto const entries = std::to_array<Entry>({
         {FaultKind::restart, "restart", {sender, receiver, forwarder}},
         {FaultKind::link_down, "link-down", {sender, receiver}},
         {FaultKind::failover, "failover", {sender, receiver}},
@@ -66,43 +73,46 @@ Table fault_table(std::string_view name, Fault Row::*member, char const* plain, 
         {FaultKind::route_expired, "route-expired", {sender, receiver, forwarder}},
         {FaultKind::misrouted, "misrouted", {sender, receiver}},
         {FaultKind::loop, "loop", {sender, receiver, forwarder}},
-    };
-    std::map<Place, char const*> const place_words = {
-        {sender, "sender"}, {receiver, "receiver"}, {forwarder, "forwarder"}, {neighbors, "neighbors"}};
+    });
+    static_assert(1 + std::tuple_size_v<decltype(entries)> == count_of<FaultKind>,
+                  "each kind needs an entry");
+    constexpr std::array place_words = {"sender", "receiver", "forwarder", "neighbors"};
+    static_assert(place_words.size() == count_of<Place>, "each place needs a word");
     Table made{name, {value_of(member, Fault(), plain)}};
     for (auto const& entry : entries)
         for (auto const place : entry.places)
-            if (entry.kind <= last)
-                made.values.push_back(
-                    value_of(member, Fault{entry.kind, place},
-                             fmt::format("{}{}-at-{}", prefix, entry.word, place_words.at(place))));
+            if (!omitted.contains(entry.kind))
+                made.values.push_back(value_of(member, Fault{entry.kind, place},
+                                               fmt::format("{}{}-at-{}", prefix, entry.word,
+                                                           place_words.at(static_cast<std::size_t>(place)))));
     return made;
 }
 
 std::vector<Table> const& tables() {
     static std::vector<Table> const all = {
-        table("state", &Row::state,
-              {"idle", "delayed", "requesting", "unreachable", "unacknowledged", "out-of-order",
-               "held-at-forwarder", "delayed-in-transit", "outrun"}),
-        fault_table("fault", &Row::fault, "no-fault", "", FaultKind::loop),
-        table("traffic", &Row::traffic, {"established", "first-messages", "replies"}),
-        table("path", &Row::path, {"direct", "one-database", "one-instance", "forwarder", "two-forwarders"}),
-        table("initiator", &Row::initiator, {"single-initiator", "mirrored-initiator", "listener-initiator"}),
-        table("target", &Row::target, {"single-target", "mirrored-target", "listener-target"}),
-        table("routes", &Row::routes, {"by-name", "by-identifier", "rival-target"}),
-        table("lifetime", &Row::lifetime, {"no-lifetime", "lifetime-ends"}),
-        table("length", &Row::length, {"brief", "twice", "long"}),
-        table("load", &Row::load, {"one", "few", "dozen", "crowd", "burst"}),
-        fault_table("second fault", &Row::second, "no-second", "then-", FaultKind::route_dropped),
-        table("overlap", &Row::overlap, {"apart", "within", "across", "afterwards"}),
-        table("activity", &Row::activity,
-              {"quiet", "trickle", "twin-trickle", "new-conversations", "reverse-trickle", "neighbor-trickle",
-               "route-churn", "route-renewals", "flapping", "route-extension"}),
-        table("peers", &Row::peers, {"one-peer", "fan-out"}),
-        table("addresses", &Row::addresses, {"own-hosts", "shared-host", "similar-hosts"}),
-        table("dialog", &Row::dialog, {"open-dialog", "named-target", "longest-lifetime"}),
-        table("pause", &Row::pause, {"no-pause", "idle-day"}),
-        table("trap", &Row::trap, {"no-trap", "local-route", "msdb-disabled"}),
+        table("state", &Row::state, "idle", "delayed", "requesting", "unreachable", "unacknowledged",
+              "out-of-order", "held-at-forwarder", "delayed-in-transit", "outrun"),
+        fault_table("fault", &Row::fault, "no-fault", ""),
+        table("traffic", &Row::traffic, "established", "first-messages", "replies"),
+        table("path", &Row::path, "direct", "one-database", "one-instance", "forwarder", "two-forwarders"),
+        table("initiator", &Row::initiator, "single-initiator", "mirrored-initiator", "listener-initiator"),
+        table("target", &Row::target, "single-target", "mirrored-target", "listener-target"),
+        table("routes", &Row::routes, "by-name", "by-identifier", "rival-target"),
+        table("lifetime", &Row::lifetime, "no-lifetime", "lifetime-ends"),
+        table("length", &Row::length, "brief", "twice", "long"),
+        table("load", &Row::load, "one", "few", "dozen", "crowd", "burst"),
+        // These faults need a network that is set up for them from the start.
+        fault_table("second fault", &Row::second, "no-second", "then-",
+                    {FaultKind::route_expired, FaultKind::misrouted, FaultKind::loop}),
+        table("overlap", &Row::overlap, "apart", "within", "across", "afterwards"),
+        table("activity", &Row::activity, "quiet", "trickle", "twin-trickle", "new-conversations",
+              "reverse-trickle", "neighbor-trickle", "route-churn", "route-renewals", "flapping",
+              "route-extension"),
+        table("peers", &Row::peers, "one-peer", "fan-out"),
+        table("addresses", &Row::addresses, "own-hosts", "shared-host", "similar-hosts"),
+        table("dialog", &Row::dialog, "open-dialog", "named-target", "longest-lifetime"),
+        table("pause", &Row::pause, "no-pause", "idle-day"),
+        table("trap", &Row::trap, "no-trap", "local-route", "msdb-disabled", "same-route-names"),
     };
     return all;
 }

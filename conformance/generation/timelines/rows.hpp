@@ -1,5 +1,6 @@
 // The tables behind the derived timelines (conformance/timelines.md). A row has one value from each table.
-// The first value of a table is the plain one, which an id omits.
+// The first value of a table is the plain one, which an id omits. A new value goes just before `count`,
+// and the build then fails until rows.cpp has its word.
 #pragma once
 
 #include <cstdint>
@@ -25,6 +26,7 @@ enum class State : std::uint8_t {
     delayed_in_transit,
     /// Held at a forwarder, while another target pins the conversation.
     outrun,
+    count,
 };
 
 enum class FaultKind : std::uint8_t {
@@ -40,10 +42,11 @@ enum class FaultKind : std::uint8_t {
     route_expired,
     misrouted,
     loop,
+    count,
 };
 
 /// The neighbors are two other databases in the instances of the sender and the receiver.
-enum class Place : std::uint8_t { sender, receiver, forwarder, neighbors };
+enum class Place : std::uint8_t { sender, receiver, forwarder, neighbors, count };
 
 struct Fault {
     FaultKind kind = FaultKind::none;
@@ -53,15 +56,16 @@ struct Fault {
 };
 
 /// With `replies`, the target is the sender and the initiator is the receiver.
-enum class Traffic : std::uint8_t { established, first_messages, replies };
-enum class Path : std::uint8_t { direct, one_database, one_instance, forwarder, two_forwarders };
-enum class Replicas : std::uint8_t { single, mirrored, listener };
-enum class Routes : std::uint8_t { by_name, by_identifier, rival_target };
-enum class Lifetime : std::uint8_t { none, ends };
-enum class Length : std::uint8_t { brief, twice, prolonged };
-enum class Load : std::uint8_t { one, few, dozen, crowd, burst };
+enum class Traffic : std::uint8_t { established, first_messages, replies, count };
+enum class Path : std::uint8_t { direct, one_database, one_instance, forwarder, two_forwarders, count };
+enum class Replicas : std::uint8_t { single, mirrored, listener, count };
+enum class Routes : std::uint8_t { by_name, by_identifier, rival_target, count };
+enum class Lifetime : std::uint8_t { none, ends, count };
+enum class Length : std::uint8_t { brief, twice, prolonged, count };
+/// In ascending order of size.
+enum class Load : std::uint8_t { one, few, dozen, crowd, burst, count };
 /// When the second fault occurs: within the first, across its repair, or after the queues have emptied.
-enum class Overlap : std::uint8_t { none, within, across, afterwards };
+enum class Overlap : std::uint8_t { none, within, across, afterwards, count };
 enum class Activity : std::uint8_t {
     quiet,
     trickle,
@@ -74,11 +78,12 @@ enum class Activity : std::uint8_t {
     flapping,
     /// The routes get a short lifetime, which is extended before it ends.
     route_extension,
+    count,
 };
-enum class Peers : std::uint8_t { one, fan_out };
-enum class Addresses : std::uint8_t { own_hosts, shared_host, similar_hosts };
-enum class Dialog : std::uint8_t { open, named_target, longest_lifetime };
-enum class Pause : std::uint8_t { none, idle_day };
+enum class Peers : std::uint8_t { one, fan_out, count };
+enum class Addresses : std::uint8_t { own_hosts, shared_host, similar_hosts, count };
+enum class Dialog : std::uint8_t { open, named_target, longest_lifetime, count };
+enum class Pause : std::uint8_t { none, idle_day, count };
 /// Exposes a broker that skips a routing step when it seems unnecessary.
 enum class Trap : std::uint8_t {
     none,
@@ -86,6 +91,9 @@ enum class Trap : std::uint8_t {
     local_route,
     /// The broker of the receiver's msdb is disabled during the first fault.
     msdb_disabled,
+    /// The routes in the neighbors' databases have the same names as those of the initiator and the target.
+    same_route_names,
+    count,
 };
 
 struct Row {
@@ -112,7 +120,10 @@ struct Row {
     [[nodiscard]] bool is_forwarded() const {
         return path == Path::forwarder || path == Path::two_forwarders;
     }
-    [[nodiscard]] bool waits_in_transit() const { return state >= State::held_at_forwarder; }
+    [[nodiscard]] bool waits_in_transit() const {
+        return state == State::held_at_forwarder || state == State::delayed_in_transit ||
+               state == State::outrun;
+    }
     [[nodiscard]] bool waits_for_route() const {
         return state == State::delayed || state == State::requesting;
     }

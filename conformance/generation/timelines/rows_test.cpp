@@ -110,8 +110,8 @@ private:
             // The state, the traffic, the path, both kinds of replicas, and the routes.
             for (std::size_t const open : {0U, 2U, 3U, 4U, 5U, 6U})
                 if (attempt > 0 && dice.percent(70))
-                    set_value(row,
-                              tables[open][open == 0 ? 1 + dice.below(8) : dice.below(tables[open].size())]);
+                    set_value(row, tables[open][open == 0 ? 1 + dice.below(tables[0].size() - 1)
+                                                          : dice.below(tables[open].size())]);
             for (auto const& word : chosen) {
                 auto const words = alternatives(word);
                 EXPECT_TRUE(set_value(row, words[dice.below(words.size())])) << word;
@@ -129,6 +129,16 @@ TEST_F(Covering, EachMainStateMeetsEachFaultInBothDirections) {
     require({table(1),
              {"delayed", "unreachable", "unacknowledged", "out-of-order", "held-at-forwarder"},
              directions});
+}
+
+// A broker without mirroring must decline every row that has a mirror or a listener.
+TEST_F(Covering, EachStateMeetsEachFaultWithoutReplicas) {
+    require({table(1), table(0), {"single-initiator"}, {"single-target"}});
+}
+
+TEST_F(Covering, ARouteChangesWhileAnotherDatabaseUsesItsName) {
+    require({{"same-route-names"}, {"route-dropped-at-sender", "route-dropped-at-receiver"}, directions});
+    require({{"same-route-names"}, {"misrouted-at-sender", "misrouted-at-receiver"}});
 }
 
 TEST_F(Covering, EachPairOfCoreValuesOccurs) {
@@ -226,6 +236,17 @@ TEST(Rows, ListedIdsAreValidAndUnique) {
     }
     EXPECT_GT(seen.size(), 800U);
 }
+
+TEST(Rows, EachValueIsInAListedRow) {
+    std::set<std::string_view> listed;
+    for (auto const& id : listed_ids())
+        for (auto const word : words_of(row_with_id(id).value())) listed.insert(word);
+    for (auto const& words : table_words())
+        for (auto const word : words) EXPECT_TRUE(listed.contains(word)) << "no row in rows.txt has " << word;
+}
+
+// Each member of a row takes one byte, except for the two faults.
+TEST(Rows, EachMemberHasATable) { EXPECT_EQ(sizeof(Row), table_words().size() - 2 + 2 * sizeof(Fault)); }
 
 TEST(Rows, NoWordIsInTwoTables) {
     std::set<std::string_view> seen;

@@ -35,6 +35,12 @@ def has_many_peers(broker: Any, copy: Any) -> bool:
     return len({one.service for one in broker.waiting if one.instance is copy.instance} - {copy.service}) >= 16
 
 
+def drop_namesakes(broker: Any, event: Any) -> None:
+    for database in broker.network.instances[event["instance"]].databases.values():
+        broker.remove_route(database, event["name"])
+
+
+bug("drops-routes-of-other-databases", "SCOPE-1", "DROP ROUTE affects every database of the instance.", on_route_dropped=change.then(drop_namesakes))
 bug("retry-queue-of-100", "ACK-1", "A database retries at most 100 messages.", retry_later=change.when(has_full_queue))
 bug("startup-enables-brokers", "ENABLED-2", "A disabled broker is enabled at startup.", on_instance_up=change.then(enable_after_restart))
 bug("delivers-local-duplicates", "ORDER-1", "Duplicates within an instance are delivered.",
