@@ -64,6 +64,7 @@ delivery_tests = executable(
     files(
         'judge/judge_test.cpp',
         'judge/tests/acknowledgement_test.cpp',
+        'judge/tests/both_levels_test.cpp',
         'judge/tests/connection_test.cpp',
         'judge/tests/coverage_test.cpp',
         'judge/tests/cumulative_acknowledgement_test.cpp',
@@ -82,6 +83,7 @@ delivery_tests = executable(
         'judge/tests/retry_test.cpp',
         'judge/tests/route_request_test.cpp',
         'judge/tests/second_target_test.cpp',
+        'judge/tests/send_window_test.cpp',
         'judge/tests/stray_test.cpp',
         'judge/tests/time_test.cpp',
         'rules/acknowledgement_test.cpp',

@@ -129,7 +129,9 @@ private:
         bool const is_repeat = requests_route(decision) && is_fruitless_repeat(decision.decided.service);
         candidates_.back().owes_request = requests_route(decision);
         candidates_.back().ends_request = is_repeat;
-        if (!copies_.origin && copies_.attempts > 0) add_discard(Effect::discard);
+        // Its memory may be full, or the copy's time to live may be over (FORWARD-2).
+        if (!copies_.origin && state_.forwarders.has_kept_message(instance_, time_.latest(at_)))
+            add_discard(Effect::discard);
         if (!requests_route(decision)) return;
         auto& candidate = add(Kind::request_route, Effect::request_route, decision.decided.service.text());
         candidate.step.rules_over_time.insert(RuleOverTime::dynamic_1);

@@ -25,6 +25,13 @@ std::size_t count_before(std::span<std::size_t const> events, std::size_t versio
 
 }  // namespace
 
+std::string send_window_note() {
+    return fmt::format(
+        "; a send window must admit at least {} unacknowledged messages (that bound is ours, and not "
+        "documented by Microsoft)",
+        send_window);
+}
+
 UtcTime start_of_quiet_period(Timeline const& timeline) {
     auto const& events = timeline.events();
     auto const last = std::find_if(events.rbegin(), events.rend(), [](Event const& one) {
@@ -191,6 +198,12 @@ UtcTime Chronology::next_crash(InstanceNumber instance, UtcTime from) const {
 
 std::set<InstanceNumber> Chronology::hosts(DatabaseNumber database, NetworkView view) const {
     return network(view).hosts(database);
+}
+
+bool Chronology::may_lack_principal(DatabaseNumber database, UtcTime from, UtcTime to) const {
+    auto const all = views_since(earliest(from), to, 0);
+    return std::any_of(all.begin(), all.end(),
+                       [&](NetworkView view) { return network(view).lacks_principal(database); });
 }
 
 UtcTime Chronology::after_grace(DatabaseNumber database, UtcTime from) const {

@@ -22,6 +22,11 @@ namespace ssbroute::delivery::judge {
 /// How long after its due time a retry may come. The documented maximum wait is "approximately one minute".
 inline constexpr Seconds grace = 90;
 
+/// The smallest permitted send window, in messages (SEND-1).
+inline constexpr std::size_t send_window = 16;
+/// Ends the reason for a violation that a smaller window may have caused.
+std::string send_window_note();
+
 /// The time of the last event other than `advance`.
 UtcTime start_of_quiet_period(Timeline const& timeline);
 
@@ -119,6 +124,8 @@ public:
     [[nodiscard]] bool may_be_down(InstanceNumber instance, UtcTime from, UtcTime to) const {
         return next_outage(instance, earliest(from)).down <= latest(to);
     }
+    /// Whether the database has no principal at some time within the tolerance of the interval.
+    [[nodiscard]] bool may_lack_principal(DatabaseNumber database, UtcTime from, UtcTime to) const;
     /// When the database has first been up for `grace` seconds in a row since `from`.
     [[nodiscard]] UtcTime after_grace(DatabaseNumber database, UtcTime from) const;
     /// The instances that host the database. There are two if both partners are the principal.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <iterator>
 #include <map>
 #include <set>
 #include <tuple>
@@ -15,19 +16,18 @@ namespace {
 // "Deliveries only" in spec/histories.md.
 class DeliveryValidator final : public Validator {
 public:
-    DeliveryValidator(Timeline const& timeline, ProfileOverTime const& profile, Timing timing,
-                      std::vector<Delivery> const& known)
-        : context_(std::make_shared<Context>(timeline, profile, timing)) {
-        for (auto const& one : known) record(one.message, {one.database}, one.at);
-    }
+    DeliveryValidator(std::shared_ptr<Context> context, Level level)
+        : context_(std::move(context)), level_(level) {}
 
     [[nodiscard]] std::unique_ptr<Validator> clone() const override {
         return std::make_unique<DeliveryValidator>(*this);
     }
 
     std::optional<Violation> accept(Observation const& step) override {
-        if (step.kind != ObservationKind::deliver || step.part != Part::message) return std::nullopt;
+        bool const is_delivery = step.kind == ObservationKind::deliver && step.part == Part::message;
         auto const key = time_.message(step.message);
+        if (key && level_ == Level::steps) record_step(*key, step);
+        if (!is_delivery) return std::nullopt;
         auto const instance = time_.instance(step.instance);
         if (auto violation = check_names(time_, step, key, instance)) return violation;
         if (auto violation = times_.accept(time_, *key, *instance, step.at)) return violation;
@@ -82,8 +82,9 @@ public:
     }
 
     UtcTime delivery_deadline(MessageKey key) override {
-        auto const required = next_required(time_.send(key).conversation, time_.send(key).sent_by);
-        return required && required->first == key ? required->second : never();
+        auto const& send = time_.send(key);
+        return first_undelivered(send.conversation, send.sent_by) == key ? deadline(key, never()).missing
+                                                                         : never();
     }
 
 private:
@@ -91,6 +92,30 @@ private:
         Incarnation side;
         InstanceNumber instance = 0;
     };
+    using Times = std::set<UtcTime>;
+
+    // What the history has shown about the messages of one side.
+    struct Progress {
+        // Its last delivered message, how many there are, and the time of the latest delivery.
+        std::optional<MessageKey> last;
+        std::size_t delivered = 0;
+        std::optional<UtcTime> delivered_at;
+        // The rest is known only at the level `steps`. The latest acknowledgement of a delivered message:
+        std::optional<UtcTime> acknowledged_at;
+        // Only the first `pin` changes the conversation.
+        Times pinned;
+        Times acknowledgement_discards;
+    };
+    // The steps of an undelivered message, at the level `steps`.
+    struct Attempts {
+        UtcTime first;
+        Times discards = {};
+    };
+
+    Progress& progress(MessageKey key) {
+        auto const& send = time_.send(key);
+        return progress_[{send.conversation, send.sent_by}];
+    }
 
     // ---- paths
 
@@ -112,9 +137,9 @@ private:
     }
 
     Paths const& paths(DecisionInput const& sender, Incarnation side,
-                       std::optional<DatabaseNumber> initiator) {
-        auto const [known, is_new] = paths_.try_emplace({sender, side, initiator});
-        if (is_new) known->second = find_paths(time_, decisions_, profile_, sender, side, initiator);
+                       std::optional<DatabaseNumber> addressee) {
+        auto const [known, is_new] = paths_.try_emplace({sender, side, addressee});
+        if (is_new) known->second = find_paths(time_, decisions_, profile_, sender, side, addressee);
         return known->second;
     }
 
@@ -127,12 +152,27 @@ private:
         return paths(sender, time_.dialog(conversation).initiator, std::nullopt);
     }
 
-    Paths const& return_paths(std::size_t conversation, Target target) {
+    Paths const& return_paths(std::size_t conversation, Target target, Part part = Part::message) {
         auto const& dialog = time_.dialog(conversation);
         auto sender =
             decisions_.decision_input(conversation, SentBy::target, target.side.database, target.instance);
         sender.identifier = dialog.initiator_identifier;
+        sender.is_message = part == Part::message;
         return paths(sender, target.side, dialog.initiator.database);
+    }
+
+    Paths const& acknowledgement_paths(MessageKey key, Target target) {
+        auto const& send = time_.send(key);
+        if (send.sent_by == SentBy::initiator)
+            return return_paths(send.conversation, target, Part::acknowledgement);
+        auto const initiator = time_.dialog(send.conversation).initiator;
+        auto sender =
+            decisions_.decision_input(send.conversation, SentBy::initiator, initiator.database,
+                                      time_.timeline().conversations()[send.conversation].initiator.instance);
+        sender.identifier =
+            time_.timeline().after(key.event).identifier(target.side.database, target.instance);
+        sender.is_message = false;
+        return paths(sender, initiator, target.side.database);
     }
 
     // The databases that the initiator's messages can reach by that time.
@@ -262,8 +302,11 @@ private:
     void record(MessageKey key, std::set<Incarnation> const& receivers, UtcTime at) {
         auto const& send = time_.send(key);
         delivered_.try_emplace({key, *receivers.begin()}, at);
-        auto& latest = last_delivery_times_.try_emplace({send.conversation, send.sent_by}, at).first->second;
-        latest = std::max(latest, at);
+        attempts_.erase(key);
+        auto& side = progress(key);
+        if (side.last < key) ++side.delivered;
+        side.last = std::max(side.last, std::optional(key));
+        side.delivered_at = std::max(side.delivered_at, std::optional(at));
         for (auto const database : receivers) {
             last_delivered_.insert_or_assign({send.conversation, send.sent_by, database},
                                              Delivery{key, database, at});
@@ -272,136 +315,204 @@ private:
         }
     }
 
+    // Records the steps that restart a quiet period. A discard that is not optional occurs only while the
+    // copy's path does not work, so it needs no distinction.
+    void record_step(MessageKey key, Observation const& step) {
+        auto& side = progress(key);
+        bool const is_discard = step.kind == ObservationKind::discard || step.kind == ObservationKind::drop;
+        if (step.part == Part::message && side.last < key) {
+            auto& attempts = attempts_.try_emplace(key, Attempts{step.at}).first->second;
+            if (is_discard) attempts.discards.insert(step.at);
+        }
+        if (step.part != Part::acknowledgement) return;
+        if (is_discard) side.acknowledgement_discards.insert(step.at);
+        if (step.kind == ObservationKind::pin && side.pinned.empty()) side.pinned.insert(step.at);
+        if (confirms_delivery(step) && key <= side.last)
+            side.acknowledged_at = std::max(side.acknowledged_at, std::optional(step.at));
+    }
+
     // ---- required deliveries
 
-    // The times at which a required message is missing, and at which its delivery is late.
+    // The times at which a required message is missing, and at which its delivery is late. They count only if
+    // they are before `until`, when one of the paths stops working.
     struct Deadline {
+        UtcTime until;
         UtcTime missing = never();
         UtcTime late = never();
     };
 
-    [[nodiscard]] std::optional<MessageKey> last_delivered(std::size_t conversation, SentBy side) const {
-        std::optional<MessageKey> last;
-        for (auto one = last_delivered_.lower_bound({conversation, side, Incarnation{}});
-             one != last_delivered_.end() && std::get<0>(one->first) == conversation &&
-             std::get<1>(one->first) == side;
-             ++one)
-            last = std::max(last, std::optional(one->second.message));
-        return last;
-    }
-
-    // The paths of the side's messages, or null if none of them can be required.
-    Paths const* required_paths(std::size_t conversation, SentBy side, std::vector<Target> const& all) {
-        if (all.empty() || (side == SentBy::target && all.size() > 1)) return nullptr;
-        return side == SentBy::initiator ? &outward_paths(conversation)
-                                         : &return_paths(conversation, all.front());
-    }
-
     // Only the first undelivered message of a side can be required, because the others wait for it.
-    // Returns that message and its deadline, which can be after the timeline's end.
-    std::optional<std::pair<MessageKey, UtcTime>> next_required(std::size_t conversation, SentBy side) {
-        auto const last = last_delivered(conversation, side);
-        auto const key = first_sent_after(conversation, side, last);
-        auto const all = key ? targets(conversation) : std::vector<Target>();
-        auto const* paths = required_paths(conversation, side, all);
-        if (paths == nullptr) return std::nullopt;
-        auto const due = deadline(*key, last, all, *paths, paths->at_end).missing;
-        if (due == never() || may_have_ended(conversation, all, due)) return std::nullopt;
-        return std::pair(*key, due);
+    std::optional<MessageKey> first_undelivered(std::size_t conversation, SentBy side) {
+        return first_sent_after(conversation, side, progress_[{conversation, side}].last);
     }
 
-    // Part of ACK-1. A delivery is late if a whole quiet period without a forwarder has passed before it.
-    std::optional<Violation> check_lateness(MessageKey key, UtcTime at) {
-        auto const& send = time_.send(key);
-        auto const sent = time_.time_of(key.event);
-        auto const last = last_delivered(send.conversation, send.sent_by);
-        if (at <= sent.after_seconds(grace) || key <= last) return std::nullopt;
-        auto const all = targets(send.conversation);
-        auto const* paths = required_paths(send.conversation, send.sent_by, all);
-        if (paths == nullptr) return std::nullopt;
-        auto period = std::partition_point(paths->earlier.begin(), paths->earlier.end(),
-                                           [&](Guarantees const& one) { return one.until <= sent; });
-        for (;; ++period) {
-            bool const is_last = period == paths->earlier.end();
-            auto const& known = is_last ? paths->at_end : *period;
-            auto const due = deadline(key, last, all, *paths, known).late;
+    // Part of ACK-1. A delivery is overdue once a whole quiet period without a forwarder has passed. Returns
+    // the end of the first such period before `now`.
+    std::optional<UtcTime> overdue_since(MessageKey key, UtcTime now) {
+        now = std::min(now, time_.timeline().end());
+        for (auto from = time_.time_of(key.event); from < now;) {
+            auto const due = deadline(key, from);
             // The last attempt and the flight can each take the tolerance.
-            auto const limit = time_.latest(time_.latest(due));
-            if (limit < std::min(at, known.until) && !may_have_ended(send.conversation, all, due))
-                return Violation{{id(RuleOverTime::ack_1)},
-                                 fmt::format("the path worked, so the delivery was due by {}", due.text())};
-            if (is_last || at <= known.until) return std::nullopt;
+            if (time_.latest(time_.latest(due.late)) < std::min(now, due.until)) return due.late;
+            from = due.until;
         }
+        return std::nullopt;
+    }
+
+    std::optional<Violation> check_lateness(MessageKey key, UtcTime at) {
+        if (at <= time_.time_of(key.event).after_seconds(grace) || key <= progress(key).last)
+            return std::nullopt;
+        auto const due = overdue_since(key, at);
+        if (!due) return std::nullopt;
+        return Violation{{id(RuleOverTime::ack_1)},
+                         fmt::format("the path worked, so the delivery was due by {}", due->text())};
     }
 
     std::optional<Violation> missing_delivery(std::size_t conversation, SentBy side) {
-        auto const required = next_required(conversation, side);
-        if (!required || time_.timeline().end() < required->second) return std::nullopt;
-        auto const [key, due] = *required;
-        auto const& dialog = time_.dialog(conversation);
-        auto receiver = targets(conversation).front();
+        auto const key = first_undelivered(conversation, side);
+        if (!key) return std::nullopt;
+        auto const at_end = deadline(*key, never()).missing;
+        bool const still_works = at_end <= time_.timeline().end();
+        auto const due = still_works ? at_end : overdue_since(*key, never());
+        if (!due) return std::nullopt;
+        auto reason = fmt::format("the path {}, so the delivery was due by {}",
+                                  still_works ? "works" : "worked", due->text());
+        auto receiver = targets(conversation, time_.latest(*due)).front();
+        if (may_have_small_window(*key, receiver)) reason += send_window_note();
         if (side == SentBy::target)
-            receiver = {dialog.initiator, time_.timeline().conversations()[conversation].initiator.instance};
+            receiver = {time_.dialog(conversation).initiator,
+                        time_.timeline().conversations()[conversation].initiator.instance};
         auto const& place =
-            time_.network(time_.view_at(due)).place(receiver.side.database, receiver.instance);
+            time_.network(time_.view_at(*due)).place(receiver.side.database, receiver.instance);
         return Violation{{id(RuleOverTime::ack_1)},
-                         fmt::format("the path works, so the delivery was due by {}", due.text()),
-                         {{due, time_.timeline().instances()[place.instance].name, time_.id_of(key),
+                         reason,
+                         {{*due, time_.timeline().instances()[place.instance].name, time_.id_of(*key),
                            Part::message, ObservationKind::deliver, place.database}}};
     }
 
-    // `last` is the side's last delivered message, and `own` is one period of the side's `paths`.
-    Deadline deadline(MessageKey key, std::optional<MessageKey> last, std::vector<Target> const& all,
-                      Paths const& paths, Guarantees const& own) {
+    // Whether a send window that is too small can explain why the message was not delivered.
+    bool may_have_small_window(MessageKey key, Target target) {
+        auto const& side = progress(key);
+        if (!side.last || send_window <= side.delivered || attempts_.contains(key)) return false;
+        return time_.timeline().parameters().acknowledgements != Acknowledgements::at_once ||
+               phase_at(time_.timeline().end()) < acknowledgement_paths(key, target).at_end.works_from;
+    }
+
+    // The phases from which a delivery's paths work, with or without forwarders, and until when.
+    struct Period {
+        std::size_t works_from;
+        std::size_t direct_from;
+        UtcTime until;
+    };
+
+    // The deadline of the side's first undelivered message, in the first period of its paths that ends after
+    // `from`.
+    Deadline deadline(MessageKey key, UtcTime from) {
         auto const& send = time_.send(key);
-        auto const& parameters = time_.timeline().parameters();
+        auto const replier = send.sent_by == SentBy::target ? only_target(key) : std::nullopt;
+        if (send.sent_by == SentBy::target && !replier) return {never()};
+        auto const& paths =
+            replier ? return_paths(send.conversation, *replier) : outward_paths(send.conversation);
+        auto const& own = paths.period_after(from);
+        auto const all = targets(send.conversation, own.until.after_seconds(-1));
+        if (all.empty() || (replier && all.size() > 1)) return {own.until};
+
+        auto const& side = progress(key);
+        auto const begin = first_phase(send.conversation);
+        auto const sent = time_.time_of(key.event);
+        // Until its predecessor is delivered, the receiver may discard every copy in transit (ORDER-1).
+        auto start = std::max(sent, side.delivered_at.value_or(sent));
+        bool const may_overtake = side.last && time_.earliest(sent) <= side.delivered_at;
+        // A send window may hold the message back until its first attempt (SEND-1).
+        auto const attempts = attempts_.find(key);
+        bool const needs_window = send_window <= side.delivered && attempts == attempts_.end();
+        bool const has_waited =
+            send_window <= side.delivered && !needs_window && time_.latest(sent) < attempts->second.first;
+        if (needs_window) start = std::max(start, side.acknowledged_at.value_or(start));
+        if (has_waited) start = std::max(start, attempts->second.first);
+        bool const may_be_lost = has_waited || may_meet_failure(paths, key, side.last);
+        if (may_be_lost_for_good(key, own, may_overtake, may_be_lost)) return {own.until};
+
+        Period period{own.works_from, own.direct_from(), own.until};
+        auto wait = time_.longest_wait() + grace;
+        std::vector restarts = {&side.pinned};
+        if (attempts != attempts_.end()) restarts.push_back(&attempts->second.discards);
+        // The message may be held by a target that lacks its predecessor, until a pin redirects it.
+        bool const needs_pin = all.size() > 1 && side.last;
+        if (needs_pin || needs_window) {
+            if (!add_return_paths(key, all, own, from, period)) return {own.until};
+            restarts.push_back(&side.acknowledgement_discards);
+            wait *= 2;
+        }
+        bool const may_need_resend =
+            !time_.timeline().parameters().resend_after.empty() && (may_be_lost || may_overtake);
+        bool const is_immediate = !needs_pin && !needs_window && !may_need_resend &&
+                                  std::max(own.works_from, own.lossless_from) <= begin &&
+                                  time_.noticed(time_.phases()[own.works_from].begin) <= sent;
+        auto const unless_ended = [&](UtcTime due) {
+            return due == never() || may_have_ended(send.conversation, all, due, own.until) ? never() : due;
+        };
+        return {
+            period.until,
+            unless_ended(is_immediate ? sent : end_of_quiet_period(period.works_from, start, wait, restarts)),
+            unless_ended(end_of_quiet_period(period.direct_from, start, wait, restarts))};
+    }
+
+    // The end of the first quiet period from that phase and time on that none of the `restarts` interrupts.
+    [[nodiscard]] UtcTime end_of_quiet_period(std::size_t phase, UtcTime start, Seconds wait,
+                                              std::vector<Times const*> const& restarts) const {
+        // A route can expire after the timeline's end, but no path is known to work in such a phase.
+        if (phase > phase_at(time_.timeline().end())) return never();
+        for (start = std::max(start, time_.noticed(time_.phases()[phase].begin));;) {
+            auto const end = start.after_seconds(wait);
+            for (auto const* times : restarts)
+                if (auto const next = times->upper_bound(time_.latest(time_.latest(end)));
+                    next != times->begin())
+                    start = std::max(start, *std::prev(next));
+            if (start.after_seconds(wait) == end) return end;
+        }
+    }
+
+    // Whether the message may never be tried again, although its conversation goes on.
+    bool may_be_lost_for_good(MessageKey key, Guarantees const& own, bool may_overtake, bool may_be_lost) {
+        auto const& send = time_.send(key);
+        auto const last = progress(key).last;
         auto const begin = first_phase(send.conversation);
         // An earlier reply may have been sent and lost without a trace, which would block this one.
         auto const since =
             send.sent_by == SentBy::initiator ? phase_of(key.event) : (last ? phase_of(last->event) : begin);
-        if (since < own.never_dropped_from) return {};
-        auto const sent = time_.time_of(key.event);
-        // Until its predecessor is delivered, the receiver may discard every copy in transit (ORDER-1).
-        auto const in_order_from = last ? last_delivery_times_.at({send.conversation, send.sent_by}) : sent;
-        bool const may_overtake = last && time_.earliest(sent) <= in_order_from;
+        if (since < own.never_dropped_from) return true;
         bool const may_arrive_early =
             may_overtake && (begin < own.works_from || since < own.never_remote_from);
-        bool const may_be_lost = may_meet_failure(paths, key, last);
-        if (parameters.resend_after.empty() && (since < own.lossless_from || may_arrive_early || may_be_lost))
-            return {};
-        if (begin < own.never_delayed_from && time_.has_dynamic_routing() &&
-            profile_.answer<WaitingForARequest>() == WaitingForARequest::request_end)
-            return {};
+        if (time_.timeline().parameters().resend_after.empty() &&
+            (since < own.lossless_from || may_arrive_early || may_be_lost))
+            return true;
+        return begin < own.never_delayed_from && time_.has_dynamic_routing() &&
+               profile_.answer<WaitingForARequest>() == WaitingForARequest::request_end;
+    }
 
-        auto works_from = own.works_from;
-        auto direct_from = own.never_forwarded_from;
-        auto wait = time_.longest_wait() + grace;
-        bool const needs_pin = all.size() > 1 && last;
-        if (needs_pin) {
-            // The message may be held by a target that lacks its predecessor, until a pin redirects it.
-            if (parameters.resend_after.empty() || parameters.acknowledgements != Acknowledgements::at_once ||
-                begin < own.never_local_from || begin < own.never_dropped_from)
-                return {};
-            auto const& network = time_.network(time_.view_at(time_.timeline().end()));
-            for (auto const target : all) {
-                if (!network.identifier(target.side.database, target.instance)) return {};
-                auto const& back = return_paths(send.conversation, target).at_end;
-                works_from = std::max(works_from, back.works_from);
-                direct_from = std::max(direct_from, back.never_forwarded_from);
-            }
-            wait *= 2;
+    // Narrows the period to the time in which the acknowledgements of earlier messages return too. Returns
+    // false if they may never do so.
+    bool add_return_paths(MessageKey key, std::vector<Target> const& all, Guarantees const& own, UtcTime from,
+                          Period& period) {
+        auto const& parameters = time_.timeline().parameters();
+        auto const begin = first_phase(time_.send(key).conversation);
+        if (parameters.resend_after.empty() || parameters.acknowledgements != Acknowledgements::at_once ||
+            begin < own.never_dropped_from)
+            return false;
+        auto const& network = time_.network(time_.view_at(own.until.after_seconds(-1)));
+        for (auto const target : all) {
+            auto const& back = acknowledgement_paths(key, target).period_after(from);
+            // The sender need not resend a message that it has delivered itself.
+            bool const may_lose_only_acknowledgement =
+                begin < own.never_local_from && (all.size() > 1 || begin < back.direct_from());
+            if (may_lose_only_acknowledgement ||
+                (all.size() > 1 && !network.identifier(target.side.database, target.instance)))
+                return false;
+            period = {std::max(period.works_from, back.works_from),
+                      std::max(period.direct_from, back.direct_from()), std::min(period.until, back.until)};
         }
-        auto const end_of_quiet_period = [&](std::size_t phase) {
-            // A route can expire after the timeline's end, but no path is known to work in such a phase.
-            if (phase > phase_at(time_.timeline().end())) return never();
-            return std::max({sent, in_order_from, time_.noticed(time_.phases()[phase].begin)})
-                .after_seconds(wait);
-        };
-        bool const may_need_resend = !parameters.resend_after.empty() && (may_be_lost || may_overtake);
-        bool const is_immediate = !needs_pin && std::max(works_from, own.lossless_from) <= begin &&
-                                  !may_need_resend && time_.noticed(time_.phases()[works_from].begin) <= sent;
-        return {is_immediate ? sent : end_of_quiet_period(works_from),
-                end_of_quiet_period(std::max(works_from, direct_from))};
+        return true;
     }
 
     // Whether a message after `last`, up to `key`, can leave on a connection that is dead or about to fail.
@@ -426,13 +537,14 @@ private:
         return blocked != own.blocked.end() && *blocked < *own.connection_failures.rbegin();
     }
 
-    bool may_have_ended(std::size_t conversation, std::vector<Target> const& all, UtcTime by) {
+    // Whether the conversation may have ended `by` a deadline, or one of its targets before `until`.
+    bool may_have_ended(std::size_t conversation, std::vector<Target> const& all, UtcTime by, UtcTime until) {
         auto const& dialog = time_.dialog(conversation);
         if (std::min(dialog.expires, time_.end_of(dialog.initiator)) <= time_.latest(by)) return true;
         auto const begin = first_phase(conversation);
         bool may_be_dropped = outward_paths(conversation).may_drop(begin);
         for (auto const target : all) {
-            if (time_.end_of(target.side) != never()) return true;
+            if (time_.end_of(target.side) < until) return true;
             may_be_dropped = may_be_dropped || (!dialog.target_sends.empty() &&
                                                 return_paths(conversation, target).may_drop(begin));
         }
@@ -440,6 +552,7 @@ private:
     }
 
     std::shared_ptr<Context> context_;
+    Level level_;
     ProfileOverTime const& profile_ = context_->profile;
     Chronology const& time_ = context_->chronology;
     Decisions& decisions_ = context_->decisions;
@@ -449,16 +562,16 @@ private:
     // By conversation, side and receiving database.
     std::map<std::tuple<std::size_t, SentBy, Incarnation>, Delivery> last_delivered_;
     // By conversation and side.
-    std::map<std::pair<std::size_t, SentBy>, UtcTime> last_delivery_times_;
+    std::map<std::pair<std::size_t, SentBy>, Progress> progress_;
+    std::map<MessageKey, Attempts> attempts_;
     // By conversation and target.
     std::map<std::pair<std::size_t, Incarnation>, UtcTime> first_deliveries_;
 };
 
 }  // namespace
 
-std::unique_ptr<Validator> delivery_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                              Timing timing, std::vector<Delivery> const& known) {
-    return std::make_unique<DeliveryValidator>(timeline, profile, timing, known);
+std::unique_ptr<Validator> delivery_validator(std::shared_ptr<Context> context, Level level) {
+    return std::make_unique<DeliveryValidator>(std::move(context), level);
 }
 
 }  // namespace ssbroute::delivery::judge

@@ -1,17 +1,13 @@
-// Validates a history that reports deliveries only.
+// Validates the deliveries of a history.
 #pragma once
 
 #include <memory>
-#include <vector>
 
 #include "delivery/judge/validator.hpp"
-#include "delivery/rules/reading_over_time.hpp"
-#include "delivery/timeline/timeline.hpp"
 
 namespace ssbroute::delivery::judge {
 
-/// The `known` deliveries, sorted by message, are recorded without being checked.
-std::unique_ptr<Validator> delivery_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                              Timing timing, std::vector<Delivery> const& known = {});
+/// At the level `steps`, the other steps are not judged, but they can postpone a deadline.
+std::unique_ptr<Validator> delivery_validator(std::shared_ptr<Context> context, Level level);
 
 }  // namespace ssbroute::delivery::judge

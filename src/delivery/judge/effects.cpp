@@ -77,6 +77,17 @@ bool may_answer_local_resend(HistoryState const& state, MessageRecord const& mes
            at.after_seconds(-grace) <= message.acknowledged_at;
 }
 
+// Marks the side's acknowledged messages that no longer follow an unacknowledged one.
+void advance_window(HistoryState& state, MessageRecord const& of_side) {
+    for (auto& ahead = state.acknowledgements(of_side).ahead; !ahead.empty(); ahead.erase(ahead.begin())) {
+        auto& message = state.messages.at(*ahead.begin());
+        auto const earlier = state.earlier_acknowledged_at(message, 1);
+        if (earlier == never()) return;
+        message.all_acknowledged_at =
+            std::max(message.acknowledged_at, earlier.value_or(message.acknowledged_at));
+    }
+}
+
 class StepRecorder {
 public:
     StepRecorder(HistoryState& state, MessageRecord& message, std::vector<CandidateStep> const& candidates,
@@ -227,6 +238,9 @@ private:
         if (copies_.part != Part::message) return;
 
         copies_.may_be_held = true;
+        if (std::any_of(candidates_.begin(), candidates_.end(),
+                        [](CandidateStep const& one) { return !one.copies->origin; }))
+            state_.forwarders.record_wait(candidate_.at, step_.at);
         if (!could_progress) copies_.departures.reset();
         // A repeated attempt that could have moved the copy on does not postpone the deadline.
         bool const keeps_deadline =
@@ -526,7 +540,9 @@ void record_acknowledgement_arrival(HistoryState& state, MessageRecord const& me
 }
 
 void record_acknowledged(HistoryState& state, MessageRecord& message, UtcTime at) {
+    if (!message.is_acknowledged()) state.acknowledgements(message).ahead.insert(message.key);
     message.acknowledged_at = std::min(message.acknowledged_at, at);
+    advance_window(state, message);
     // After the lifetime, the sender's copy only shows when its expiry is due.
     if (state.chronology.has_expired(message.key, at)) return;
     for (auto& one : message.copies) {

@@ -1,8 +1,19 @@
 #include "delivery/judge/forwarder_log.hpp"
 
+#include <algorithm>
 #include <fmt/format.h>
 
 namespace ssbroute::delivery::judge {
+
+void ForwarderLog::record_wait(InstanceNumber instance, UtcTime at) {
+    auto& first = forwarders_[instance].first_wait;
+    first = std::min(first, at);
+}
+
+bool ForwarderLog::has_kept_message(InstanceNumber instance, UtcTime by) const {
+    auto const found = forwarders_.find(instance);
+    return found != forwarders_.end() && found->second.first_wait <= by;
+}
 
 void ForwarderLog::record_forward(InstanceNumber instance, std::size_t conversation, UtcTime at) {
     auto& log = forwarders_[instance];

@@ -58,10 +58,9 @@ Copies& MessageRecord::copies_at(Part part, std::optional<DatabaseNumber> origin
     return copies.back();
 }
 
-HistoryState::HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Timing timing)
-    : context_(std::make_shared<Context>(timeline, readings, timing)),
-      requests(chronology),
-      partners(chronology, decisions, profile) {
+HistoryState::HistoryState(std::shared_ptr<Context> context)
+    : context_(std::move(context)), requests(chronology), partners(chronology, decisions, profile) {
+    auto const& timeline = chronology.timeline();
     for (auto const& one : timeline.conversations())
         conversations_.push_back({{one.to_broker_instance}, timeline.start()});
 }
@@ -163,6 +162,19 @@ std::optional<MessageKey> HistoryState::optional_predecessor(MessageRecord const
     if (message.sent_by == SentBy::initiator) return std::nullopt;
     auto const key = find_predecessor(message, true);
     return key == predecessor(message) ? std::nullopt : key;
+}
+
+std::optional<UtcTime> HistoryState::earlier_acknowledged_at(MessageRecord const& message,
+                                                             std::size_t places) const {
+    MessageRecord earlier{message.key, message.conversation, message.sent_by, message.sender,
+                          message.sent_at};
+    for (; places > 0; --places) {
+        auto const key = predecessor(earlier);
+        if (!key) return std::nullopt;
+        earlier.key = *key;
+    }
+    auto const found = messages.find(earlier.key);
+    return found == messages.end() ? never() : found->second.all_acknowledged_at;
 }
 
 std::optional<UtcTime> HistoryState::predecessor_delivered(MessageRecord const& message,

@@ -39,9 +39,9 @@ struct Header {
 
 /// An obligation to try a message again.
 struct Retry {
-    enum class After : std::uint8_t { sending, failure, mirror_failure, delay };
+    enum class After : std::uint8_t { sending, failure, mirror_failure, delay, window };
     After after;
-    /// The last attempt that could fail.
+    /// The last attempt that could fail. After `window`, the `send` event or the opening of the window.
     UtcTime since;
     /// That attempt was delayed, so the matching timeout applies even after a later query.
     bool follows_delay = false;
@@ -129,6 +129,8 @@ struct MessageRecord {
     Incarnation sender;
     InstanceNumber sent_at;
     UtcTime acknowledged_at = never();
+    /// When it and all earlier messages of its side had been acknowledged.
+    UtcTime all_acknowledged_at = never();
     bool is_given_up = false;
     /// A list, because a step adds copies while it refers to others.
     std::list<Copies> copies = {};
@@ -175,6 +177,8 @@ struct SideAcknowledgements {
     std::map<Incarnation, AcknowledgementLog> logs = {};
     /// The messages that may have a copy of an acknowledgement, by the `origin` and `at` that it began with.
     std::map<std::pair<std::optional<DatabaseNumber>, InstanceNumber>, std::set<MessageKey>> index = {};
+    /// The acknowledged messages that follow an unacknowledged one.
+    std::set<MessageKey> ahead = {};
 };
 
 /// A database that a message of the initiator has reached.
@@ -222,7 +226,7 @@ class HistoryState {
     std::shared_ptr<Context> context_;
 
 public:
-    HistoryState(Timeline const& timeline, ProfileOverTime const& readings, Timing timing);
+    explicit HistoryState(std::shared_ptr<Context> context);
 
     ConversationRecord& conversation(MessageRecord const& message) {
         return conversations_[message.conversation];
@@ -251,6 +255,10 @@ public:
     }
     /// The last message of such an event, if it would be the predecessor.
     [[nodiscard]] std::optional<MessageKey> optional_predecessor(MessageRecord const& message) const;
+    /// When all of the side's messages that are at least `places` before this one had been acknowledged:
+    /// `never` if one is still unacknowledged, nothing if there is none.
+    [[nodiscard]] std::optional<UtcTime> earlier_acknowledged_at(MessageRecord const& message,
+                                                                 std::size_t places) const;
     /// When the predecessor was delivered in the database: `never` if it was not, nothing if there is none.
     [[nodiscard]] std::optional<UtcTime> predecessor_delivered(MessageRecord const& message,
                                                                Incarnation database) const;

@@ -1,5 +1,6 @@
 #include "delivery/judge/judge.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "delivery/judge/delivery_validator.hpp"
@@ -29,10 +30,11 @@ std::optional<judge::Violation> unless_past_limit(judge::Validator const& valida
 
 }  // namespace
 
-Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options)
-    : validator_(options.level == Level::steps
-                     ? judge::step_validator(timeline, profile, options.timing)
-                     : judge::delivery_validator(timeline, profile, options.timing)) {}
+Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options) {
+    auto const context = std::make_shared<judge::Context>(timeline, profile, options.timing);
+    validator_ = options.level == Level::steps ? judge::step_validator(context)
+                                               : judge::delivery_validator(context, options.level);
+}
 Judge::Judge(Judge const& other)
     : validator_(other.validator_->clone()), place_(other.place_), check_(other.check_) {}
 Judge::~Judge() = default;
@@ -69,6 +71,15 @@ Check check(Timeline const& timeline, ProfileOverTime const& profile, History co
     for (auto const& step : history)
         if (!judge.accept_step(step)) break;
     return judge.finish();
+}
+
+bool fails_deliveries(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
+                      JudgeOptions options) {
+    auto const validator = judge::delivery_validator(
+        std::make_shared<judge::Context>(timeline, profile, options.timing), options.level);
+    auto const is_wrong = [&](Observation const& step) { return validator->accept(step).has_value(); };
+    bool const fails = std::any_of(history.begin(), history.end(), is_wrong) || validator->finish();
+    return fails && !validator->decisions().is_past_limit();
 }
 
 }  // namespace ssbroute::delivery

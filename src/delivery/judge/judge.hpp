@@ -44,4 +44,9 @@ private:
 Check check(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
             JudgeOptions options = {});
 
+/// Whether a message is certainly lost, late, repeated, misdirected or out of order, whatever else is wrong
+/// with the history. `check` rejects such a history too, but may stop at an earlier wrong step.
+bool fails_deliveries(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
+                      JudgeOptions options = {});
+
 }  // namespace ssbroute::delivery

@@ -42,6 +42,13 @@ UtcTime deadline_after_change(Chronology const& time, UtcTime change) {
     return std::max(change.after_seconds(grace), time.latest(change.after_seconds(time.longest_wait())));
 }
 
+// Nothing unless the copy still awaits its first attempt because of a send window.
+std::optional<UtcTime> end_of_wait_for_window(HistoryState const& state, MessageRecord const& message,
+                                              Copies const& copies) {
+    if (!copies.retry || copies.retry->after != Retry::After::window) return std::nullopt;
+    return state.earlier_acknowledged_at(message, send_window);
+}
+
 // A recording that ends before the deadline of a missing step is too short, rather than incomplete.
 bool postpones(HistoryState& state, MessageRecord const& message, UtcTime deadline) {
     if (deadline <= state.chronology.timeline().end()) return false;
@@ -142,11 +149,22 @@ private:
                (may_fail(arrival) || may_fail(arrival.after_seconds(-time_.network_timeout())));
     }
 
+    // Part of SEND-1. A message may wait for its first attempt while one at least `size` places before it on
+    // its side is unacknowledged.
+    [[nodiscard]] bool may_wait_for_window(std::size_t size, UtcTime sent) const {
+        return copies_.is_senders() && time_.earliest(sent) <= state_.earlier_acknowledged_at(message_, size);
+    }
+
     std::optional<Violation> check_oldest_fresh() {
         auto const arrival = copies_.fresh.begin()->first;
         // Another copy that the instance holds absorbs this one.
         if (copies_.may_be_held) {
             copies_.start_waiting(arrival);
+            return std::nullopt;
+        }
+        if (may_wait_for_window(send_window, arrival)) {
+            copies_.start_waiting(arrival);
+            copies_.retry = {Retry::After::window, arrival};
             return std::nullopt;
         }
         if (may_be_down(arrival) || is_excused(arrival) || may_be_replaced(arrival) ||
@@ -175,6 +193,7 @@ private:
         if (!copies_.fresh.empty() && shares_failed_query(arrival)) {
             copies_.start_waiting(arrival);
             copies_.may_be_held = copies_.part == Part::message;
+            if (copies_.may_be_held && !copies_.origin) state_.forwarders.record_wait(copies_.at, arrival);
             if (copies_.may_be_held && !may_be_lost) copies_.retry = {Retry::After::mirror_failure, arrival};
             return std::nullopt;
         }
@@ -191,6 +210,7 @@ private:
         if (!copies_.origin && !violation.instead.empty() &&
             violation.instead.front().kind == ObservationKind::forward)
             violation.rules = {id(RuleOverTime::forward_2)};
+        if (may_wait_for_window(1, arrival)) violation.reason += send_window_note();
         return violation;
     }
 
@@ -332,6 +352,10 @@ private:
 
     std::optional<Deadline> missed_retry() {
         if (auto deadline = missed_match_at_request_end()) return deadline;
+        if (auto const opened = end_of_wait_for_window(state_, message_, copies_)) {
+            if (*opened == never()) return std::nullopt;
+            copies_.retry->since = std::max(copies_.retry->since, *opened);
+        }
         auto const retry = *copies_.retry;
         if (!has_passed(retry.since.after_seconds(grace))) return std::nullopt;
         // The retry is overdue only if the deadline has passed for every possible header and host.
@@ -350,6 +374,8 @@ private:
         }
         if (retry.after == Retry::After::mirror_failure)
             return Deadline{latest, id(RuleOverTime::mirror_6), "a retry of the mirrored route"};
+        if (retry.after == Retry::After::window)
+            return Deadline{latest, id(Rule::send_1), "the first attempt after the send window opened"};
         if (retry.after == Retry::After::sending)
             return Deadline{latest, id(RuleOverTime::ack_1), "a resend of the unacknowledged message"};
         if (copies_.origin) return Deadline{latest, id(RuleOverTime::ack_1), "a retry of the queued message"};
@@ -534,6 +560,7 @@ std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const
     auto const queued = std::find_if(message.copies.begin(), message.copies.end(),
                                      [](Copies const& one) { return one.is_senders() && one.retry; });
     if (queued == message.copies.end()) return std::nullopt;
+    if (chronology.earliest(expires) <= end_of_wait_for_window(state, message, *queued)) return std::nullopt;
     auto const deadline = std::max(deadline_after_wait(state.parameters(), *queued),
                                    deadline_after_change(chronology, chronology.noticed(expires)));
     if (chronology.timeline().end() < deadline ||
@@ -551,6 +578,7 @@ std::optional<Violation> missing_expiry(HistoryState& state, MessageRecord const
             chronology.network(chronology.view_at(expires)).place(message.sender.database, host).instance;
         if (chronology.may_be_down(instance, expires, deadline)) return std::nullopt;
     }
+    if (chronology.may_lack_principal(message.sender.database, expires, deadline)) return std::nullopt;
     return Violation{
         {id(RuleOverTime::loop_2)},
         fmt::format("the conversation's lifetime ended at {}, so the expiry was due by {}", expires.text(),

@@ -18,13 +18,13 @@ bool is_principal(InstanceState const& instance) {
 class PathFinder {
 public:
     PathFinder(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-               DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> initiator)
+               DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> addressee)
         : chronology_(chronology),
           decisions_(decisions),
           profile_(profile),
           sender_(sender),
           side_(side),
-          initiator_(initiator),
+          addressee_(addressee),
           identifiers_{sender.identifier},
           view_(chronology.phases().front().view) {}
 
@@ -35,14 +35,13 @@ public:
             auto before = known_;
             if (phase.begin <= chronology_.timeline().end()) find_guarantees();
             before.until = phase.begin;
-            if (before.works_from < known_.works_from &&
-                chronology_.phases()[before.works_from].begin.after_seconds(grace) < before.until)
+            if (before.direct_from() < known_.direct_from() && before.direct_from() < phase_ &&
+                chronology_.phases()[before.direct_from()].begin.after_seconds(grace) < before.until)
                 paths_.earlier.push_back(before);
             if (phase_ < known_.works_from) paths_.blocked.insert(phase_);
             ++phase_;
         }
         paths_.at_end = known_;
-        paths_.at_end.until = chronology_.timeline().end();
         return std::move(paths_);
     }
 
@@ -93,7 +92,7 @@ private:
         auto const* deliver = std::get_if<Deliver>(&decision.outcome);
         if (deliver == nullptr) return std::nullopt;
         auto const database = network().database({instance, deliver->database});
-        return !initiator_ || database == initiator_ ? database : std::nullopt;
+        return !addressee_ || database == addressee_ ? database : std::nullopt;
     }
 
     bool has_been_principal(InstanceNumber instance) {
@@ -121,7 +120,7 @@ private:
         for (std::size_t known = 0; known != identifiers_.size();) {
             known = identifiers_.size();
             for (auto const& input : at_sender()) follow(input, {phase_, 0});
-            if (!initiator_) add_pins();
+            if (!addressee_) add_pins();
         }
     }
 
@@ -136,7 +135,7 @@ private:
     void follow(DecisionInput const& input, Copy copy) {
         auto const instance = decisions_.location(input, view_);
         for (auto const& decision : results(input)) {
-            if (input.origin && !initiator_) identifiers_.insert(decisions_.kept(input.identifier, decision));
+            if (input.origin && !addressee_) identifiers_.insert(decisions_.kept(input.identifier, decision));
             if (auto const database = receiver(decision, instance)) arrive(*database, instance, copy.sent);
             if (!input.origin && std::holds_alternative<Drop>(decision.outcome))
                 paths_.never_dropped_in_transit_from = phase_ + 1;
@@ -255,7 +254,7 @@ private:
     ProfileOverTime const& profile_;
     DecisionInput const& sender_;
     Incarnation side_;
-    std::optional<DatabaseNumber> initiator_;
+    std::optional<DatabaseNumber> addressee_;
     std::set<std::optional<BrokerIdentifier>> identifiers_;
     // The first phase in which each instance is a principal, or else the first that has not been checked.
     std::map<InstanceNumber, std::size_t> first_principal_phase_;
@@ -284,9 +283,15 @@ bool Paths::may_drop(std::size_t from) const {
            from < std::min(at_end.lossless_from, never_dropped_in_transit_from);
 }
 
+Guarantees const& Paths::period_after(UtcTime from) const {
+    auto const found = std::partition_point(earlier.begin(), earlier.end(),
+                                            [&](Guarantees const& one) { return one.until <= from; });
+    return found == earlier.end() ? at_end : *found;
+}
+
 Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-                 DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> initiator) {
-    return PathFinder(chronology, decisions, profile, sender, side, initiator).find();
+                 DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> addressee) {
+    return PathFinder(chronology, decisions, profile, sender, side, addressee).find();
 }
 
 }  // namespace ssbroute::delivery::judge

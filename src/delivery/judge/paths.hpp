@@ -1,6 +1,7 @@
 // The databases that one side's messages can reach during a timeline.
 #pragma once
 
+#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -29,6 +30,9 @@ struct Guarantees {
     std::size_t never_local_from = 0;
     /// The sender may send the message to another instance.
     std::size_t never_remote_from = 0;
+
+    /// The phase from which the path works without a forwarder.
+    [[nodiscard]] std::size_t direct_from() const { return std::max(works_from, never_forwarded_from); }
 };
 
 /// Phases are given by their index in `Chronology::phases`.
@@ -44,6 +48,8 @@ struct Paths {
     [[nodiscard]] bool can_reach(Incarnation database, std::size_t sent, std::size_t by) const;
     /// Whether the sender or a later instance may drop a message in phase `from` or later.
     [[nodiscard]] bool may_drop(std::size_t from) const;
+    /// The first of `earlier` that ends after that time, or else `at_end`.
+    [[nodiscard]] Guarantees const& period_after(UtcTime from) const;
 
     std::map<Incarnation, Destination> destinations;
     /// The phases that begin within the tolerance before a connection of the sender fails.
@@ -54,15 +60,16 @@ struct Paths {
     std::size_t never_dropped_in_transit_from = 0;
     /// Whether LOOP-2 stops a copy on some path.
     bool meets_forward_limit = false;
-    /// Until the timeline ends.
+    /// Until the timeline ends. Its `until` is `never`.
     Guarantees at_end;
-    /// Until the end of each earlier period in which the path worked for long enough to hold a deadline.
+    /// Until the end of each earlier period in which the path worked without a forwarder, for long enough to
+    /// hold a deadline.
     std::vector<Guarantees> earlier;
 };
 
-/// Follows the messages of `sender` through every phase. None leaves after the end of `side`. A reply counts
-/// as delivered only in `initiator`.
+/// Follows the messages of `sender` through every phase. None leaves after the end of `side`. A reply or an
+/// acknowledgement counts as delivered only in its `addressee`.
 Paths find_paths(Chronology const& chronology, Decisions& decisions, ProfileOverTime const& profile,
-                 DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> initiator);
+                 DecisionInput const& sender, Incarnation side, std::optional<DatabaseNumber> addressee);
 
 }  // namespace ssbroute::delivery::judge

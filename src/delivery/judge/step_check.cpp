@@ -68,12 +68,11 @@ bool gives_up(Observation const& step) {
             step.kind == ObservationKind::drop);
 }
 
-// Whether the step discards a message in transit that the candidate delays. A first `drop` is a wrong
-// decision instead, and two reasons belong to LOOP-2.
+// Whether the step discards a message in transit that the candidate delays. A `drop` is a wrong decision
+// instead, and two reasons belong to LOOP-2.
 bool discards_delayed(CandidateStep const& candidate, Observation const& step) {
-    if (candidate.effect != Effect::delay || candidate.copies->origin) return false;
-    if (step.kind == ObservationKind::drop) return candidate.copies->is_delayed();
-    return step.kind == ObservationKind::discard && step.object != "lifetime" &&
+    return candidate.effect == Effect::delay && !candidate.copies->origin &&
+           step.kind == ObservationKind::discard && step.object != "lifetime" &&
            step.object != "forward count";
 }
 
@@ -440,8 +439,8 @@ private:
                         [&](CandidateStep const& one) { return discards_delayed(one, step_); }))
             return {
                 {id(RuleOverTime::forward_2)},
-                "a message that is delayed in transit cannot be discarded before its lifetime ends; this is "
-                "not documented, but inferred from DELAY-1"};
+                "an instance that has not yet kept any message in transit must delay this one; this is not "
+                "documented, but inferred from DELAY-1"};
         if (step_.kind == ObservationKind::request_route)
             return {{id(Rule::match_4), id(RuleOverTime::dynamic_1)},
                     "matching does not end at MATCH-4, or a request is already pending"};

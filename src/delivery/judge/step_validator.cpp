@@ -20,8 +20,15 @@ namespace {
 
 class StepValidator final : public Validator {
 public:
-    StepValidator(Timeline const& timeline, ProfileOverTime const& profile, Timing timing)
-        : state_(timeline, profile, timing) {}
+    explicit StepValidator(std::shared_ptr<Context> const& context)
+        : state_(context), deliveries_(delivery_validator(context, Level::steps)) {}
+    StepValidator(StepValidator const& other)
+        : Validator(other),
+          state_(other.state_),
+          deliveries_(other.deliveries_->clone()),
+          times_(other.times_),
+          rejected_replies_(other.rejected_replies_),
+          guesses_(other.guesses_) {}
 
     [[nodiscard]] std::unique_ptr<Validator> clone() const override {
         return std::make_unique<StepValidator>(*this);
@@ -36,7 +43,7 @@ public:
         if (auto violation = times_.accept(chronology, *key, *instance, step.at)) return violation;
         if (auto violation = check_step(*key, *instance, step))
             return unless_guessed(*key, *violation, &step);
-        return std::nullopt;
+        return deliveries_->accept(step);
     }
 
     std::optional<Violation> finish() override {
@@ -53,19 +60,14 @@ public:
             if (auto violation = missing_release(state_, message)) return unless_guessed(key, *violation);
             if (auto violation = missing_expiry(state_, message)) return unless_guessed(key, *violation);
         }
-        return state_.forwarders.missing_forward();
+        if (auto violation = state_.forwarders.missing_forward()) return violation;
+        return deliveries_->finish();
     }
 
     [[nodiscard]] Decisions const& decisions() const override { return state_.decisions; }
     [[nodiscard]] Chronology const& chronology() const override { return state_.chronology; }
 
-    [[nodiscard]] std::vector<Delivery> deliveries() const override {
-        std::vector<Delivery> result;
-        for (auto const& [key, message] : state_.messages)
-            for (auto const& receipt : message.receipts)
-                if (receipt.delivered) result.push_back({key, receipt.database, *receipt.delivered});
-        return result;
-    }
+    [[nodiscard]] std::vector<Delivery> deliveries() const override { return deliveries_->deliveries(); }
 
     bool is_reply_sent(std::size_t event) override { return state_.is_mentioned(event); }
     [[nodiscard]] std::map<MessageKey, UtcTime> steps_due_after_end() const override {
@@ -75,11 +77,7 @@ public:
     // This level sees a loss as a missing retry, which can be due later than the delivery. Retries alone set
     // no deadline, because they never end on a path that does not work.
     UtcTime delivery_deadline(MessageKey key) override {
-        auto const& time = state_.chronology;
-        if (!delivery_level_)
-            delivery_level_ =
-                delivery_validator(time.timeline(), state_.profile, time.timing(), deliveries());
-        auto const due = delivery_level_->delivery_deadline(key);
+        auto const due = deliveries_->delivery_deadline(key);
         auto const found = state_.messages.find(key);
         auto const retry =
             found == state_.messages.end() ? never() : next_retry_deadline(state_, found->second);
@@ -251,19 +249,17 @@ private:
     }
 
     HistoryState state_;
+    std::unique_ptr<Validator> deliveries_;
     StepTimes times_;
     std::set<MessageKey> rejected_replies_;
     // By conversation, the first reply that several targets at one instance can have sent.
     std::map<std::size_t, MessageKey> guesses_;
-    // Created only if a message is undelivered.
-    std::shared_ptr<Validator> delivery_level_;
 };
 
 }  // namespace
 
-std::unique_ptr<Validator> step_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                          Timing timing) {
-    return std::make_unique<StepValidator>(timeline, profile, timing);
+std::unique_ptr<Validator> step_validator(std::shared_ptr<Context> const& context) {
+    return std::make_unique<StepValidator>(context);
 }
 
 }  // namespace ssbroute::delivery::judge

@@ -1,15 +1,12 @@
-// Validates a history that reports every step.
+// Validates a history that reports every step. Its deliveries must satisfy the other validator too.
 #pragma once
 
 #include <memory>
 
 #include "delivery/judge/validator.hpp"
-#include "delivery/rules/reading_over_time.hpp"
-#include "delivery/timeline/timeline.hpp"
 
 namespace ssbroute::delivery::judge {
 
-std::unique_ptr<Validator> step_validator(Timeline const& timeline, ProfileOverTime const& profile,
-                                          Timing timing);
+std::unique_ptr<Validator> step_validator(std::shared_ptr<Context> const& context);
 
 }  // namespace ssbroute::delivery::judge

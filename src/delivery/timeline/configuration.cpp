@@ -180,6 +180,13 @@ std::set<InstanceNumber> Configuration::hosts(DatabaseNumber number) const {
     return result;
 }
 
+bool Configuration::lacks_principal(DatabaseNumber number) const {
+    auto const& live = databases_->places[number];
+    auto const& mirrored = instances_[live.instance]->mirrored_databases;
+    auto const as = find_mirrored(mirrored, live.database);
+    return as != mirrored.end() && as->role == MirrorRole::mirror;
+}
+
 bool Configuration::lists_service(Endpoint const& place, ServiceName const& service) const {
     return services_->contains({table(place), service});
 }

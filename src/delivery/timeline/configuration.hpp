@@ -87,6 +87,8 @@ public:
     [[nodiscard]] Endpoint const& place(DatabaseNumber number, InstanceNumber last) const;
     /// The instances at which `place` can find the database.
     [[nodiscard]] std::set<InstanceNumber> hosts(DatabaseNumber number) const;
+    /// Whether the database is mirrored, and none of its copies is the principal.
+    [[nodiscard]] bool lacks_principal(DatabaseNumber number) const;
     /// The database must exist.
     [[nodiscard]] bool lists_service(Endpoint const& place, ServiceName const& service) const;
     [[nodiscard]] std::vector<Database const*> databases_listing(InstanceNumber number,

@@ -251,6 +251,20 @@ TEST_F(ValidatorTest, RequiresTheExpiryByTheDeadlineOfARetry) {
     EXPECT_EQ(verdict({blocked, step(500, "shop", "m", Kind::expire)}), "permitted");
 }
 
+TEST_F(ValidatorTest, RequiresNoExpiryWhileTheSenderHasNoPrincipal) {
+    parts.conversations[0].lifetime = 20;
+    auto const mirror_between = [&](Seconds from, Seconds to) {
+        set_up({route_to("store")},
+               {cut(0), send(0, "m"), event(from, RoleChanged{at_shop, MirrorRole::mirror}),
+                event(to, RoleChanged{at_shop, MirrorRole::principal}), end(900)});
+        parts.instances[at_shop].mirrored_databases = {{"Shop", MirrorRole::principal}};
+        return verdict({step(0, "shop", "m", Kind::unreachable, "store")});
+    };
+    EXPECT_EQ(mirror_between(10, 800), "permitted");
+    EXPECT_EQ(mirror_between(5, 10), "missing LOOP-2");
+    EXPECT_EQ(mirror_between(700, 800), "missing LOOP-2");
+}
+
 TEST_F(ValidatorTest, LetsTheSenderOnlyGiveUpAMessageAfterTheLifetime) {
     parts.conversations[0].lifetime = 20;
     set_up({route_to("store")}, {cut(0), send(0, "m"), end(60)});

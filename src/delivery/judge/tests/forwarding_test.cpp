@@ -49,16 +49,44 @@ TEST_F(ValidatorTest, LetsAForwarderGiveUpForAsLongAsTheNextHopIsDown) {
     EXPECT_EQ(verdict(joined({given_up(0), given_up(100), given_up(200)})), "permitted");
 }
 
-TEST_F(ValidatorTest, LetsAForwarderDiscardADelayedCopyOnlyOnceItHasARoute) {
-    auto const discarded_with_route_at = [&](Seconds when) {
-        set_up({route_to("hub")},
-               {send(0, "m"), event(when, RouteCreated{{at_hub, "msdb"}, route_to("store")}), end(80)});
+TEST_F(ValidatorTest, LetsAForwarderDiscardADelayedCopyThatIsThenResent) {
+    parts.parameters.resend_after = {60};
+    auto const discarded_until = [&](Seconds last, Kind kind) {
+        set_up({route_to("hub")}, {send(0, "m"), end(last)});
         parts.instances[at_hub] = forwarder("hub", {});
         return verdict({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::delay),
-                        step(60, "hub", "m", Kind::discard)});
+                        step(30, "hub", "m", kind)});
     };
-    EXPECT_EQ(discarded_with_route_at(10), "permitted");
-    EXPECT_THAT(discarded_with_route_at(70), StartsWith("2 "));
+    EXPECT_EQ(discarded_until(149, Kind::discard), "permitted");
+    EXPECT_EQ(discarded_until(149, Kind::drop), "permitted");
+    EXPECT_EQ(discarded_until(150, Kind::discard), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, LetsAForwarderDiscardANewCopyOnceItHasKeptAnother) {
+    add_second_conversation();
+    auto const other_kept_at = [&](Seconds when) {
+        std::vector events = {send(10, "m"), end(400)};
+        events.insert(events.begin() + (when < 10 ? 0 : 1), event(when, SendMessage{"other", 1}));
+        set_up({route_to("hub")}, std::move(events));
+        parts.instances[at_hub] = forwarder("hub", {});
+        return verdict({step(when, "shop", "other", Kind::send, "hub"),
+                        step(when, "hub", "other", Kind::delay), step(10, "shop", "m", Kind::send, "hub"),
+                        step(10, "hub", "m", Kind::discard)});
+    };
+    EXPECT_EQ(other_kept_at(0), "permitted");
+    EXPECT_EQ(other_kept_at(11), "permitted");
+    EXPECT_EQ(other_kept_at(12), "3 FORWARD-2");
+}
+
+TEST_F(ValidatorTest, DoesNotCountADelayedCopyAgainstAForwardersMemory) {
+    set_up({route_to("hub")}, {send(0, "m"), end(250)});
+    parts.instances[at_hub] = forwarder("hub", {});
+    parts.parameters.resend_after = {100};
+    auto const sent = [](Seconds when) { return step(when, "shop", "m", Kind::send, "hub"); };
+    auto const discarded = [](Seconds when) { return step(when, "hub", "m", Kind::discard); };
+    EXPECT_EQ(verdict({sent(0), step(0, "hub", "m", Kind::delay), discarded(10), sent(100), discarded(100),
+                       sent(200), discarded(200)}),
+              "permitted");
 }
 
 TEST_F(ValidatorTest, LetsAForwarderDiscardADelayedCopyThatItFailedToForward) {
@@ -172,16 +200,13 @@ TEST_F(ValidatorTest, OrdersAForwardAndADiscardInOneSecondOnlyWithinAConversatio
     EXPECT_EQ(forwarded_at(300, 1, 4), "permitted");
 }
 
-TEST_F(ValidatorTest, CallsTheBanOnDiscardingADelayedMessageInferred) {
+TEST_F(ValidatorTest, CallsTheBanOnDiscardingTheFirstDelayedMessageInferred) {
     set_up({route_to("hub")}, {send(0, "m"), end(100)});
     parts.instances[at_hub] = forwarder("hub", {});
     History const sent = {step(0, "shop", "m", Kind::send, "hub")};
-    auto const delayed = joined({sent, {step(0, "hub", "m", Kind::delay)}});
-    for (auto const kind : {Kind::discard, Kind::drop}) {
-        auto const discarded = joined({delayed, {step(50, "hub", "m", kind)}});
-        EXPECT_EQ(verdict(discarded), "2 FORWARD-2");
-        EXPECT_THAT(judged(discarded).reason, HasSubstr("inferred"));
-    }
+    auto const discarded = joined({sent, {step(0, "hub", "m", Kind::discard)}});
+    EXPECT_EQ(verdict(discarded), "1 FORWARD-2");
+    EXPECT_THAT(judged(discarded).reason, HasSubstr("inferred"));
     EXPECT_EQ(judged(joined({sent, {step(0, "hub", "m", Kind::drop)}})).reason,
               "no permitted decision leads to this step");
 }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <memory>
 #include <string>
 #include <utility>
 #include <vector>
@@ -257,7 +258,7 @@ TEST_F(ValidatorTest, KeepsAnInferredArrivalOnlyIfItsTransactionCommits) {
     set_up_local({route("Local")}, {send(0, "m"), send(0, "n")});
     auto const timeline = Timeline::create(parts).value();
     for (bool const commits : {false, true}) {
-        judge::HistoryState state(timeline, profile, timing);
+        judge::HistoryState state(std::make_shared<judge::Context>(timeline, profile, timing));
         auto const initiator = state.chronology.dialog(0).initiator;
         auto& message = state.add_message({1}, initiator, at_shop);
         {

@@ -28,6 +28,25 @@ TEST_F(ValidatorTest, ADeliveryMayFollowTheQuietPeriodByTwiceTheTolerance) {
     EXPECT_EQ(deliveries({delivery(153)}), "0 ACK-1");
 }
 
+// The quiet period ends at second 150, and the last attempt and the flight can each take the tolerance.
+TEST_F(ValidatorTest, DeliveriesDoNotExcuseALossWithALaterChange) {
+    parts.parameters.resend_after = {60};
+    auto const changes = [](Seconds when) {
+        return std::vector{cut(when), down(when, at_store), down(when, at_shop), drop_route(when, "Out"),
+                           restore(when)};
+    };
+    for (auto const& [when, expected] : {std::pair(152, "permitted"), std::pair(153, "missing ACK-1")})
+        for (auto const& change : changes(when)) {
+            set_up({route_to("store")}, {send(0, "m"), change, end(900)});
+            EXPECT_EQ(deliveries({}), expected) << when << " " << change.kind.index();
+        }
+    set_up({route_to("store")},
+           {send(0, "m"), alter_route(500, route_to("hub")), cut(800, at_hub), end(900)});
+    EXPECT_THAT(judged({}, Level::deliveries).instead, ElementsAre(delivery(150)));
+    set_up({route_to("hub")}, {send(0, "m"), cut(800, at_hub), end(900)});
+    EXPECT_EQ(deliveries({}), "permitted");
+}
+
 TEST_F(ValidatorTest, DeliveriesAllowAQuietPeriodForAMessageThatMayHaveArrivedEarly) {
     parts.parameters.resend_after = {60};
     set_up({route_to("store")}, {send(0, "m"), send(0, "n"), end(149)});
