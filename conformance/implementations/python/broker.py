@@ -16,7 +16,7 @@ import sys
 import conversations
 import router
 from variants.broker_deviations import DEVIATIONS
-from variants.broker_variations import VARIATIONS, random_variations
+from variants.broker_variations import SLOW_NETWORK_VARIATIONS, VARIATIONS, random_variations
 from network import Json
 
 IMPLEMENTATION, VERSION = "python broker", "1.0"
@@ -36,7 +36,7 @@ def play(timeline: Json, options: argparse.Namespace) -> list[Json]:
     if options.parameters:
         timeline = with_own_parameters(timeline, options.parameters)
     names = options.vary + (random_variations(options.seed, timeline) if options.vary_randomly else [])
-    variations = [change for name, change in VARIATIONS.items() if name in names]
+    variations = [change for name, change in (VARIATIONS | SLOW_NETWORK_VARIATIONS).items() if name in names]
     for change in [*variations, *(DEVIATIONS[name].change for name in options.deviate)]:
         broker = change.applied_to(broker)
     history = broker(timeline, options.profile, router.picker(options.pick, options.seed, timeline)).run()
@@ -65,7 +65,8 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--reading", action="append", default=[], metavar="ID=ANSWER", help="follow this answer to a reading")
     parser.add_argument("--pick", choices=("first", "last", "random"), default="first", help="the option to take in a granted choice")
     parser.add_argument("--seed", type=int, default=0, metavar="N", help="the seed for --pick random and --vary-randomly")
-    parser.add_argument("--vary", action="append", default=[], choices=VARIATIONS, metavar="NAME", help="apply a permitted variation")
+    parser.add_argument("--vary", action="append", default=[], choices=VARIATIONS | SLOW_NETWORK_VARIATIONS, metavar="NAME",
+                        help="apply a permitted variation")
     parser.add_argument("--vary-randomly", action="store_true", help="apply one or more random variations to each timeline")
     parser.add_argument("--deviate", action="append", default=[], choices=DEVIATIONS, metavar="NAME", help="plant a bug")
     parser.add_argument("--list-variations", action="store_true", help="print the permitted variations and exit")

@@ -70,6 +70,12 @@ class PermittedBrokers(unittest.TestCase):
             status, report = conform(level, "--network-timeout", "300")
             self.assertEqual((status, cases_without(report, "conforms")), (0, []))
 
+    def test_failing_during_a_backoff_needs_a_network_timeout(self):
+        backoff = ["--vary", "fails-during-backoff"]
+        self.assertEqual(conform(backoff, "--max-failures", "1")[0], 1)
+        status, report = conform(backoff, "--network-timeout", "30")
+        self.assertEqual((status, cases_without(report, "conforms")), (0, []))
+
     def test_each_variation_conforms(self):
         for name in VARIATIONS:
             with self.subTest(name):
@@ -128,6 +134,13 @@ class PermittedBrokersOnDerivedTimelines(unittest.TestCase):
         for number, name in enumerate(VARIATIONS, 1):
             with self.subTest(name):
                 self.assert_passes(["--vary", name], f"{number}/{len(VARIATIONS)}")
+
+    def test_a_broker_with_production_bounds_conforms_on_bursts_at_both_levels(self):
+        bounds = ["--vary", "send-window", "--vary", "bounded-forwarder", "--vary", "backs-off", "--vary", "acknowledges-together"]
+        for level in ([], ["--deliveries-only"]):
+            with self.subTest(level=level):
+                status, report = conform(bounds + level, "--filter", "derived/*burst*", derived=True)
+                self.assertEqual((status, cases_without(report, "conforms")), (0, []))
 
     def test_combined_variations_conform_at_both_levels_and_with_declared_parameters(self):
         other_timers = ["--parameters", '{"resend_after": [7, 200], "match_again_after": 20, "forward_limit": 6}']

@@ -5,6 +5,7 @@ spec/histories.md says why they are permitted. They can be combined, and are app
 
 import json
 import random
+from collections import deque
 from dataclasses import replace
 from typing import Any, Callable
 
@@ -227,6 +228,58 @@ def release_held(broker: Broker, _: Any, copy: Copy) -> None:
         broker.release(copy, copy.recipient, broker.inbox(copy.recipient, copy.message.sender))
 
 
+def is_outside_window(broker: Broker, copy: Copy) -> bool:
+    oldest = next(iter(copy.message.sender.unacknowledged), copy.message)
+    return copy.message.sequence >= oldest.sequence + 16
+
+
+def wait_for_window(broker: Broker, _: Any, copy: Copy) -> None:
+    vars(broker).setdefault("outside_window", {}).setdefault(copy.message.sender, deque()).append(copy)
+    broker.wait(copy, None)
+
+
+def open_windows(broker: Broker, settle: Callable[[], None]) -> None:
+    settle()
+    queues = vars(broker).get("outside_window", {}).values()
+    while queue := next((one for one in queues if one and not is_outside_window(broker, one[0])), None):
+        copy = queue.popleft()
+        if copy.message in copy.message.sender.unacknowledged:
+            broker.start(copy)
+            settle()
+
+
+def exceeds_bounds(broker: Broker, copy: Copy, *_: Any) -> bool:
+    """Whether an instance that cannot pass the message on has no room for it, or has kept it for too long."""
+    if copy.origin or copy.part != "message":
+        return False
+    kept = sum(one.relay is copy.relay and one.part == "message" for one in broker.waiting)
+    return kept >= 8 or broker.now > vars(copy).setdefault("kept_since", broker.now) + 200 * SECOND
+
+
+def track_failures(broker: Broker, transmit: Callable[..., bool], copy: Copy, outcome: Json, *given: Any) -> bool:
+    """Each failure doubles the time until the instance connects to that address again, up to 30 seconds."""
+    backoffs, connection = vars(broker).setdefault("backoffs", {}), (copy.instance, outcome["address"])
+    pause, until = backoffs.pop(connection, (SECOND, broker.now))
+    has_left = transmit(copy, outcome, *given)
+    if not has_left:
+        backoffs[connection] = (pause, until) if broker.now < until else (min(2 * pause, 30 * SECOND), broker.now + pause)
+        vars(copy)["reconnect_at"] = backoffs[connection][1]
+    return has_left
+
+
+def retry_at_reconnect(broker: Broker, copy: Copy) -> None:
+    if broker.waiting.get(copy) is not None:
+        broker.wait(copy, vars(copy)["reconnect_at"])
+
+
+def fail_during_backoff(broker: Broker, transmit: Callable[..., bool], copy: Copy, outcome: Json, *given: Any) -> bool:
+    _, until = vars(broker).get("backoffs", {}).get((copy.instance, outcome["address"]), (0, broker.now))
+    if broker.now < until and "mirror_address" not in outcome:
+        broker.log(copy, "unreachable", address=outcome["address"])
+        return False
+    return track_failures(broker, transmit, copy, outcome, *given)
+
+
 def random_variations(seed: int, timeline: Json) -> list[str]:
     """One variation for a quarter of the timelines, and a combination for the others."""
     dice = random.Random(f"{seed} {json.dumps(timeline, sort_keys=True)}")
@@ -245,6 +298,10 @@ VARIATIONS = {
                                    retry_later=then(lambda broker, copy: setattr(copy, "retry_at", broker.waiting.get(copy))),
                                    resend_later=then(lambda broker, copy: setattr(copy, "retry_at", None)),
                                    on_link_up=then(retry_failed_attempts_now), on_instance_up=then(retry_failed_attempts_now)),
+    "backs-off": Change("All failed attempts on a connection are retried together, after a growing pause.",
+                        transmit=track_failures, retry_later=then(retry_at_reconnect)),
+    "send-window": Change("A message waits while one 16 places before it is unacknowledged.",
+                          start=when(is_outside_window, wait_for_window), settle=open_windows),
     "acknowledges-late": Change("An acknowledgement leaves after 20 seconds.", acknowledge=acknowledge_late),
     "acknowledges-after-the-lifetime": Change("A side still acknowledges when the conversation has expired.",
                                               is_expired=when(lambda broker, copy: copy.part == "acknowledgement", lambda *_: False)),
@@ -262,6 +319,9 @@ VARIATIONS = {
                                            transmit=when(is_first_at_forwarder, discarded("memory"))),
     "forwarder-gives-up": Change("A forwarder discards a copy that it cannot pass on.",
                                  retry_later=when(lambda broker, copy: copy.origin is None, discarded("send error"))),
+    "bounded-forwarder": Change("An instance keeps at most eight messages in transit, each for 200 seconds.",
+                                delay=when(exceeds_bounds, discarded("full or too old")),
+                                retry_later=when(exceeds_bounds, discarded("full or too old"))),
     "messages-carry-acknowledgements": Change("Each message also acknowledges the last one that its sender received.",
                                               transmit=acknowledge_with_message),
     "acknowledges-cumulatively": Change("An acknowledgement covers every message that had arrived when it left.", **CUMULATIVE),
@@ -322,4 +382,10 @@ VARIATIONS = {
                                       lambda broker, log, copy, what, **members: log(copy, "drop"))),
     "error-for-expire": Change("An expired message is logged as error.", log=renamed("expire", "error")),
     "own-reasons": Change("The reason for a discard is free text.", log=renamed("discard", "discard", because="TTL exceeded")),
+}
+
+# These are permitted only with `--network-timeout 30`.
+SLOW_NETWORK_VARIATIONS = {
+    "fails-during-backoff": Change("After a failure, attempts fail for up to 30 seconds without a new connection.",
+                                   transmit=fail_during_backoff),
 }
