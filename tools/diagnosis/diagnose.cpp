@@ -18,6 +18,7 @@
 #include "diagnosis/preview.hpp"
 #include "diagnosis/question.hpp"
 #include "diagnosis/queue_evidence.hpp"
+#include "diagnosis/status/named_faults.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/walk/assumptions.hpp"
 #include "diagnosis/walk/export_time.hpp"
@@ -45,7 +46,10 @@ public:
         auto const later_causes = is_blocked_only_since_export(estate_, conversation_)
                                       ? std::exchange(causes, {})
                                       : std::vector<Diagnostic>();
-        for (auto& cause : causes) report(std::move(cause));
+        for (auto& cause : causes) {
+            confirm_by_status(estate_, conversation_, cause);
+            report(cause);
+        }
         // Problems outside routing are checked on the path that the message takes after the fixes.
         auto const& later = trip_.is_blocked() ? fixed : estate_;
         auto const after_fixes =
@@ -60,7 +64,8 @@ public:
             if (one.severity == Severity::error) report(one);
         auto reasons = cannot_tell_reasons(estate_, assessment_);
         if (answer_.waiting) {
-            auto status = check_status({estate_, conversation_, trip_, answer_.outcomes, others,
+            causes.insert(causes.end(), others.begin(), others.end());
+            auto status = check_status({estate_, conversation_, trip_, answer_.outcomes, causes,
                                         predates_script_, !reasons.empty()});
             answer_.status = std::move(status.comparison);
             if (status.diagnostic) report(std::move(*status.diagnostic));

@@ -441,6 +441,41 @@ TEST_F(Evidence, AnOfflineBystanderIsOnlyAnAssumption) {
     EXPECT_EQ(answered().assumptions.at(0).database, "Archive");
 }
 
+TEST_F(Evidence, ARestoringDatabaseReceivesNothingUntilAScriptMayHaveRecoveredIt) {
+    facts("depot", "Parts").is_restoring = true;
+    EXPECT_EQ(result(), "blocked; database-unavailable depot");
+    facts("depot", "Parts").is_offline.put_in_doubt({{"restore.sql"}, "RESTORE DATABASE Parts"});
+    EXPECT_THAT(result(), testing::StartsWith("cannot tell"));
+}
+
+class WithoutEndpoint : public Evidence {
+public:
+    WithoutEndpoint() {
+        hosts.erase("depot");
+        hosts["shop"].port.reset();
+        hosts["shop"].background.facts.endpoint = {.exists = Known<bool>{false}};
+    }
+};
+
+TEST_F(WithoutEndpoint, AWaitingMessageLacksItsServiceRatherThanARoute) {
+    order.transmission_status = "The target service name could not be found.";
+    sales.routes.clear();
+    EXPECT_EQ(result(), "blocked; service-missing shop");
+    take_offline("shop", "Archive", guid_3);
+    EXPECT_THAT(answered().diagnostics.at(0).advice, HasSubstr("not online: Archive"));
+    sales.routes = {route_via("Bills", "office")};
+    EXPECT_EQ(result(), "blocked; route-missing shop");
+}
+
+TEST_F(WithoutEndpoint, ARouteThatLeadsAwayFromALocalServiceIsNamed) {
+    auto const mentions_it = testing::Contains(HasSubstr("in database Parts, but route ToStock"));
+    EXPECT_THAT(answered().diagnostics.at(0).notes, testing::Not(mentions_it));
+    hosts["shop"].databases["Parts"] = {guid_2, {"Stock"}};
+    EXPECT_THAT(answered().diagnostics.at(0).notes, mentions_it);
+    order.message.to_broker_instance.emplace(guid_3);
+    EXPECT_THAT(answered().diagnostics.at(0).notes, testing::Not(mentions_it));
+}
+
 TEST_F(Evidence, TheNewAddressOfAMovedDatabaseIsOffered) {
     hosts["annex"] = hosts["depot"];
     parts.is_enabled = false;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "diagnosis/kinds.hpp"
+#include "diagnosis/lookup.hpp"
 #include "diagnosis/model/doubt.hpp"
 #include "diagnosis/model/fix_script.hpp"
 #include "diagnosis/model/place.hpp"
@@ -69,10 +70,15 @@ struct Diagnostic {
     std::string_view service = {};
     /// Faults that would explain this problem. If `lint` reports one, this becomes a note of that finding.
     std::vector<Fault> possible_faults = {};
-    /// The one of `notes` that names LOCATE-4's other route. `lint` keeps it when it merges findings.
-    std::string fallback_note = {};
+    /// Those of `notes` that `lint` keeps when it merges findings.
+    std::vector<std::string> kept_notes = {};
     /// The verified fix for another problem solves this one too.
     bool is_solved_by_another_fix = false;
+
+    void add_kept_note(std::string const& note) {
+        add_once(notes, note);
+        add_once(kept_notes, note);
+    }
 };
 
 }  // namespace ssbroute::diagnosis

@@ -15,6 +15,7 @@
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
+#include "diagnosis/status/named_faults.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "model/ascii.hpp"
@@ -102,7 +103,7 @@ BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OF
         .kind = Kind::database_unavailable,
         .id = "database-unavailable",
         .severity = Severity::error,
-        .sentence = "A database on a message's path is offline, read-only or in single-user mode.",
+        .sentence = "A database on a message's path is offline, restoring, read-only or in single-user mode.",
         .remedy = "When maintenance is complete, set the database to ONLINE, READ_WRITE and MULTI_USER.",
         .example_command = "where",
         .example = R"(
@@ -327,7 +328,7 @@ private:
     // This is only a warning, because the broker configuration service can create the binding on demand.
     void check_binding(Site const& sender) {
         auto const& bound = facts_.read(sender, &DatabaseFacts::bound_services);
-        if (!conversation_.dialog.is_encrypted.value_or(false) || !bound || has_binding()) return;
+        if (!is_known_to_be_encrypted(conversation_) || !bound || has_binding()) return;
         report(Kind::remote_service_binding_missing, sender, bound->place,
                fmt::format("The dialog is encrypted, but database {} has no remote service binding for '{}'.",
                            sender.database, service_.text()),
@@ -387,7 +388,7 @@ private:
         // A binding overrides ENCRYPTION = OFF (Determining the Dialog Security Type).
         bool const is_bound =
             is_remote && conversation_.message.sent_by == SentBy::initiator && has_binding();
-        bool const is_encrypted = is_bound || conversation_.dialog.is_encrypted.value_or(false);
+        bool const is_encrypted = is_bound || is_known_to_be_encrypted(conversation_);
         // Dialogs are encrypted by default, and the transmission queue does not show the setting.
         if (is_encrypted || !conversation_.dialog.is_encrypted)
             check_key_protection(site, is_encrypted && is_remote);
@@ -490,6 +491,15 @@ std::vector<Diagnostic> check_availability(CheckedDialog const& dialog) {
             found.back().advice = fmt::format("Find out why before you set the database to {}.", option);
         };
         check(&DatabaseFacts::is_offline, "not online", "ONLINE");
+        if (auto const& facts = server.facts(site.database);
+            facts.is_still_restoring() && !is_known_to_be(facts.is_offline, true)) {
+            found.push_back(problem_at(
+                dialog.estate, Kind::database_unavailable, site, facts.place,
+                fmt::format("Database {} is restoring, so its broker is not running.", site.database)));
+            found.back().advice =
+                "Complete the restore. If the database is a standby, add an export of the server that has "
+                "the active copy.";
+        }
         check(&DatabaseFacts::is_read_only, "read-only", "READ_WRITE");
         check(&DatabaseFacts::is_single_user, "in single-user mode", "MULTI_USER");
     }
@@ -522,6 +532,7 @@ std::vector<Diagnostic> run_checks(CheckedDialog const& dialog, std::span<Dialog
         for (auto& one : check(dialog)) found.push_back(std::move(one));
     auto const& unsent = dialog.conversation.dialog.doubt;
     for (auto& one : found) {
+        confirm_by_status(dialog.estate, dialog.conversation, one);
         // The message may never reach the database at fault.
         if (dialog.trip.doubt_on_path() != nullptr) one.severity = std::min(one.severity, Severity::warning);
         // BEGIN DIALOG needs its sending service even if no message follows.

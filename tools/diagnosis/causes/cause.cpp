@@ -201,6 +201,19 @@ void mention_live_routes(TripHop const& at, Diagnostic& cause) {
                                           at.table().database, fmt::join(routes, ", ")));
 }
 
+// A server without an endpoint may never have been meant to send, as after a restore from production.
+void mention_local_service(TripHop const& at, Diagnostic& cause) {
+    for (auto const* database : at.estate.targets(at.hop.server).databases_with_service(at.service()))
+        if (Site const site{at.hop.server, database->name};
+            at.walk.intended.value_or(site) == site &&
+            !has_other_identifier(at.estate, site, {at.service(), at.identifier()}))
+            return cause.add_kept_note(fmt::format(
+                "Service '{}' is on this server, in database {}, but route {} in {} leads away from it. If "
+                "the "
+                "messages are meant for that database, change or drop the route; they then need no endpoint.",
+                at.service().text(), site.database, at.lookup.route->name, at.table().database));
+}
+
 Diagnostic cause_by_ending(TripHop const& at) {
     switch (at.hop.ending) {
         case Ending::no_endpoint_here: return endpoint_down(at, at.hop.server);
@@ -236,10 +249,9 @@ void mention_loop(TripHop const& at, TableLookup const& looped, Diagnostic& caus
 }
 
 void mention_fallback(TripHop const& at, std::string const& route, Diagnostic& cause) {
-    cause.fallback_note = fmt::format(
+    cause.add_kept_note(fmt::format(
         "After the LOCAL route fails, SQL Server may take route {} in {}, but need not (LOCATE-4).", route,
-        site_name(at.estate, at.table()));
-    cause.notes.push_back(cause.fallback_note);
+        site_name(at.estate, at.table())));
 }
 
 }  // namespace
@@ -288,6 +300,8 @@ Diagnostic cause_of(TripHop const& at) {
     if (found.kind == Kind::route_missing || found.kind == Kind::route_expired ||
         found.kind == Kind::route_in_another_database)
         mention_live_routes(at, found);
+    if (found.kind == Kind::endpoint_missing && at.hop.ending == Ending::no_endpoint_here)
+        mention_local_service(at, found);
     if (found.kind == Kind::route_expired && is_blocked_only_since_export(at.estate, at.conversation))
         found.notes.emplace_back(
             "The route was live when the queue was exported, so it is not why those messages were waiting.");

@@ -1,6 +1,9 @@
 // The message is on a server that can neither deliver it nor pass it on.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <string>
 #include <utility>
+#include <vector>
 
 #include "diagnosis/causes/cause.hpp"
 #include "diagnosis/causes/explanations.hpp"
@@ -50,14 +53,26 @@ MaybeCause missing_local_service(TripHop const& at) {
                           [](Route const* route) { return !route->address.is_local(); });
         });
     auto const& endpoint = at.server().endpoint();
-    if (at.conversation.dialog.source != MessageSource::dialog || at.identifier() || has_network_route ||
-        endpoint.state || at.server().port() || at.estate.size() > 1)
-        return std::nullopt;
-    auto found =
-        error_at(at, Kind::service_missing, nullptr,
-                 fmt::format("No database on this server has the service '{}'.", at.service().text()));
+    bool const is_local_only = at.conversation.is_waiting()
+                                   ? is_known_to_be(endpoint.exists, false)
+                                   : at.conversation.dialog.source == MessageSource::dialog &&
+                                         !endpoint.state && !at.server().port() && at.estate.size() == 1;
+    if (!is_local_only || at.identifier() || has_network_route) return std::nullopt;
+    std::vector<std::string> offline;
+    for (auto const& [name, facts] : at.server().background.facts.databases)
+        if ((is_known_to_be(facts.is_offline, true) || facts.is_still_restoring()) &&
+            facts.services.empty() && at.server().knows_identifier(name))
+            offline.push_back(name);
+    auto found = error_at(at, Kind::service_missing, nullptr,
+                          fmt::format("No {}database on this server has the service '{}'.",
+                                      offline.empty() ? "" : "online ", at.service().text()));
     found.advice =
         "Create the service. If it runs on another server, this server needs an endpoint and a route to it.";
+    if (!offline.empty())
+        found.advice = fmt::format(
+            "It may be in a database that is not online: {}. If so, bring that database online. Otherwise "
+            "create the service.",
+            fmt::join(offline, ", "));
     return found;
 }
 

@@ -50,7 +50,7 @@ Diagnostic merged(Group& group) {
         result.severity = std::max(result.severity, other.severity);
         for (auto const& one : other.assumptions) add_once(result.assumptions, one);
         if (!keeps_fix) offer_fix(result, other);
-        keep_fallback_note(result, other);
+        keep_notes(result, other);
         if (other.message == result.message && other.database == result.database) continue;
         if (auto note = note_about(member, result); noted.insert(note).second)
             result.notes.push_back(std::move(note));
@@ -139,10 +139,8 @@ void offer_fix(Diagnostic& finding, Diagnostic const& other) {
     finding.fix_server = other.fix_server;
 }
 
-void keep_fallback_note(Diagnostic& finding, Diagnostic const& other) {
-    if (other.fallback_note.empty()) return;
-    finding.fallback_note = other.fallback_note;
-    add_once(finding.notes, other.fallback_note);
+void keep_notes(Diagnostic& finding, Diagnostic const& other) {
+    for (auto const& note : other.kept_notes) finding.add_kept_note(note);
 }
 
 std::vector<Diagnostic> merge_by_fault(std::vector<Diagnostic> table_findings,

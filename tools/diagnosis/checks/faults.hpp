@@ -24,8 +24,8 @@ std::vector<Fault> faults_of_table_finding(Diagnostic const& finding);
 /// Gives the finding the other's fix, unless its own has a better grade.
 void offer_fix(Diagnostic& finding, Diagnostic const& other);
 
-/// Gives the finding the other's note about LOCATE-4, if there is one.
-void keep_fallback_note(Diagnostic& finding, Diagnostic const& other);
+/// Gives the finding the other's `kept_notes`.
+void keep_notes(Diagnostic& finding, Diagnostic const& other);
 
 /// Returns one finding for each fault. It has the others as notes, and the highest severity among them.
 std::vector<Diagnostic> merge_by_fault(std::vector<Diagnostic> table_findings,

@@ -19,6 +19,7 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/moves.hpp"
 #include "diagnosis/preview.hpp"
+#include "diagnosis/status/named_faults.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/export_time.hpp"
@@ -167,7 +168,10 @@ public:
             auto const later_causes = is_blocked_only_since_export(estate_, one)
                                           ? std::exchange(plan.causes[index], {})
                                           : std::vector<Diagnostic>();
-            for (auto const& cause : plan.causes[index]) report(index, cause);
+            for (auto& cause : plan.causes[index]) {
+                confirm_by_status(estate_, one, cause);
+                report(index, cause);
+            }
             if (one.is_implied) continue;
             auto const problems = assess(plan.fixed, one).problems;
             for (auto const& problem : problems) report(index, problem);
@@ -240,7 +244,7 @@ private:
     void report(std::size_t index, Diagnostic const& cause) {
         auto* const existing = table_finding(cause);
         if (existing != nullptr) offer_fix(*existing, cause);
-        if (existing != nullptr) keep_fallback_note(*existing, cause);
+        if (existing != nullptr) keep_notes(*existing, cause);
         if (existing != nullptr && cause.kind == Kind::route_expired)
             for (auto const& note : cause.notes) add_once(existing->notes, note);
         bool const is_outage = !conversations_[index].is_implied && cause.severity == Severity::error;

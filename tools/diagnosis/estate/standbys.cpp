@@ -9,10 +9,8 @@
 namespace ssbroute::diagnosis {
 namespace {
 
-// A later RESTORE puts the exported state in doubt.
 bool is_unrecovered(DatabaseFacts const& facts) {
-    return is_known_to_be(facts.is_read_only, true) ||
-           (facts.is_restoring && facts.is_offline.doubt() == nullptr);
+    return is_known_to_be(facts.is_read_only, true) || facts.is_still_restoring();
 }
 
 }  // namespace

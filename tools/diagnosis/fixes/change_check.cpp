@@ -60,7 +60,7 @@ bool suits_managed_instance(Proposal const& proposal, Route const& route) {
 std::optional<Objection> cannot_run(Proposal const& proposal) {
     auto const& facts = proposal.server().facts(proposal.site.database);
     if (is_known_to_be(facts.is_offline, true) || is_known_to_be(facts.is_read_only, true) ||
-        is_known_to_be(facts.is_single_user, true))
+        is_known_to_be(facts.is_single_user, true) || facts.is_still_restoring())
         return Objection{Condition::runnable,
                          "The database must first be online, writable and in multi-user mode."};
     auto const* route = resulting_route(proposal.change());

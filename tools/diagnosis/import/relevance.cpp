@@ -14,14 +14,20 @@
 namespace ssbroute::formats {
 namespace {
 
-bool has_route_address(Table const& table, KnownColumns const& columns) {
+template <typename Predicate>
+bool has_value(Table const& table, KnownColumns const& columns, Column column, Predicate const& predicate) {
     return std::any_of(table.rows.begin(), table.rows.end(), [&](Row const& row) {
         return std::any_of(row.cells.begin(), row.cells.end(), [&](Cell const& cell) {
-            return columns.at(cell.column) == Column::address &&
-                   (cell.text == "LOCAL" || ascii::lower(cell.text).starts_with("tcp://"));
+            return columns.at(cell.column) == column && predicate(cell.text);
         });
     });
 }
+
+bool is_route_address(std::string_view text) {
+    return text == "LOCAL" || ascii::lower(text).starts_with("tcp://");
+}
+
+bool is_broker_type(std::string_view text) { return ascii::equal_without_case(text, "SERVICE_BROKER"); }
 
 bool is_broker_table(Table const& table) {
     KnownColumns const columns(table.columns);
@@ -30,13 +36,16 @@ bool is_broker_table(Table const& table) {
                          Column::is_message_forwarding_enabled, Column::transmission_status,
                          Column::service_queue_id, Column::is_enqueue_enabled}))
         return true;
+    if (view_named(table.name) == CatalogueView::tcp_endpoints ||
+        has_value(table, columns, Column::type_desc, is_broker_type))
+        return true;
     if (columns.has(Column::database_name))
         return columns.has_any({Column::service_id, Column::to_service_name}) ||
-               has_route_address(table, columns);
+               has_value(table, columns, Column::address, is_route_address);
     // In JSON or XML, these could be the settings of an application.
-    return table.nulls == Nulls::shown &&
-           (columns.has(Column::to_service_name) ||
-            (columns.has(Column::service_id) && columns.count() == columns.size()));
+    return table.nulls == Nulls::shown && (columns.has(Column::to_service_name) ||
+                                           (columns.has_any({Column::service_id, Column::endpoint_id}) &&
+                                            columns.count() == columns.size()));
 }
 
 bool has_msdb(Json const& instance) {

@@ -88,6 +88,9 @@ struct DatabaseFacts {
     bool lacks_lifetimes = false;
     ObjectDoubts doubts = {};
 
+    /// A later RESTORE puts the exported state in doubt.
+    [[nodiscard]] bool is_still_restoring() const { return is_restoring && is_offline.doubt() == nullptr; }
+
     friend bool operator==(DatabaseFacts const&, DatabaseFacts const&) = default;
 };
 

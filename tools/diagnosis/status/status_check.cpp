@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "diagnosis/lookup.hpp"
+#include "diagnosis/status/named_faults.hpp"
 #include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/first_outcomes.hpp"
@@ -22,6 +23,11 @@ bool has_known_cause(WaitingMessage const& waiting) {
 
 bool is_explained(WaitingMessage const& waiting, StatusComparison const& status) {
     if (is_blank_status(waiting.status())) return has_known_cause(waiting);
+    if (status.agreement != Agreement::disagrees && any_of(waiting.problems, [&](Diagnostic const& one) {
+            return one.severity == Severity::error &&
+                   is_named_by_status(waiting.estate, waiting.conversation, one);
+        }))
+        return true;
     return status.agreement == Agreement::agrees &&
            (waiting.trip.outward().hops.front().ending == Ending::not_routed ||
             (status.number == unreachable_broker_status && has_known_cause(waiting)));

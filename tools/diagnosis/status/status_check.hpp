@@ -16,7 +16,7 @@ struct WaitingMessage {
     RoundTrip const& trip;
     /// The outcomes of its first routing decision.
     std::span<ExplainedOutcome const> outcomes;
-    /// Its problems outside routing.
+    /// The problems that were found for it.
     std::span<Diagnostic const> problems;
     /// A previewed script has removed the reason for the status (preview.hpp).
     bool predates_fix = false;

@@ -120,7 +120,8 @@ MaybeDoubt service_gap(Estate const& estate, Walk const& walk, Hop const& hop,
     if (!destinations.sites.empty()) return std::nullopt;
     if (auto gap = inaccessible_database(estate, addressee, hop.server)) return gap;
     if (hop.previous && lacks_service_list(server))
-        return service_gap_or(server, addressee.service, doubt_about(DoubtReason::services_not_given));
+        return service_gap_or(server, addressee.service,
+                              doubt_about(DoubtReason::services_not_given, {addressee.service.text()}));
     return std::nullopt;
 }
 

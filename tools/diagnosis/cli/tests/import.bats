@@ -38,7 +38,7 @@ SQL
 @test "a script is printed as instances, messages and remarks" {
     routes_sql
     imported routes.sql
-    [ "$(json "list(d)")" = "['instances', 'messages', 'reported']" ]
+    [ "$(json "list(d)")" = "['ssbroute_import', 'instances', 'messages', 'reported']" ]
     [ "$(json "[i['name'] for i in d['instances']]")" = "['(local)']" ]
     [ "$(routes_of Sales)" = "AutoCreatedLocal LOCAL
 OrderPartsRoute TCP://host2.example:4022" ]

@@ -133,7 +133,9 @@ private:
         auto& facts = server_.facts(row.name);
         facts.place = row.facts.place;
         facts.is_unreadable = row.read_error.has_value();
-        facts.is_restoring = row.facts.is_restoring;
+        // The collection query gives a state only for a database that is not online.
+        if (rows_.is_whole || rows_.has_properties || row.facts.is_offline || row.facts.is_restoring)
+            facts.is_restoring = row.facts.is_restoring;
         // The flag of a database that is not running says nothing about its state after recovery or failover.
         if (!row.read_error && !is_standby(row)) update(facts.broker, row.facts.broker);
         update(facts.is_offline, row.facts.is_offline);

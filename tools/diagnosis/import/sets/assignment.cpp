@@ -30,7 +30,15 @@ struct ExportPart {
     std::string const& file;
     ServerRows const& rows;
     std::string& server;
+
+    [[nodiscard]] bool is_unnamed() const { return group.server.empty() && rows.name().empty(); }
 };
+
+bool is_empty_queue(Export const& read) {
+    auto const& rows = read.servers.front();
+    return read.views == std::vector{CatalogueView::transmission_queue} && rows.messages.empty() &&
+           !rows.may_lack_rows;
+}
 
 class ServerAssigner {
 public:
@@ -54,6 +62,7 @@ public:
             if (!part.rows.name().empty()) add_alias(part);
             if (part.rows.is_whole) keep_newest_export(part);
         }
+        compare_msdb_identifiers();
         if (fault_) return tl::unexpected(*fault_);
         return std::move(result_);
     }
@@ -233,12 +242,44 @@ private:
             if (!group.server.empty()) continue;
             for (auto& input : group.inputs) {
                 if (is_ambiguous && !input.servers.front().empty()) continue;
-                if (is_ambiguous && std::holds_alternative<Export>(input.content))
-                    result_.ambiguous.push_back(input.source->name);
-                else
+                auto const* read = std::get_if<Export>(&input.content);
+                if (!is_ambiguous || read == nullptr)
                     std::fill(input.servers.begin(), input.servers.end(), server);
+                else if (is_empty_queue(*read))
+                    reported_.push_back(
+                        omission({input.source->name}, Severity::note,
+                                 fmt::format("skipped an empty transmission queue that could belong to "
+                                             "several servers; to use it, name its server with {}",
+                                             option_names_.instance)));
+                else
+                    result_.ambiguous.push_back(input.source->name);
             }
         }
+    }
+
+    // Each server has its own msdb, so an export without a server name must agree with the others on it.
+    void compare_msdb_identifiers() {
+        std::map<std::string, std::pair<ExportPart const*, BrokerIdentifier>, LessWithoutCase> seen;
+        for (auto const& part : parts_)
+            for (auto const& row : part.rows.databases) {
+                if (part.server.empty() || !ascii::equal_without_case(row.name, "msdb") ||
+                    !row.service_broker_guid)
+                    continue;
+                auto const [first, guid] =
+                    seen.try_emplace(part.server, &part, *row.service_broker_guid).first->second;
+                if (first == &part || guid == *row.service_broker_guid ||
+                    !(part.is_unnamed() || first->is_unnamed()))
+                    continue;
+                ServerQuestion question{{(part.is_unnamed() ? &part : first)->file},
+                                        result_.candidates,
+                                        fmt::format("{} and {} give msdb different broker identifiers, so "
+                                                    "this file may be from another server",
+                                                    first->file, part.file)};
+                for (auto const& other : parts_)
+                    if (other.is_unnamed() && other.file != question.files.front())
+                        question.files.push_back(other.file);
+                return fail(server_refusal(std::move(question), option_names_));
+            }
     }
 
     void note_changed_identifiers(ExportPart const& first, ExportPart const& second) {
@@ -261,7 +302,7 @@ private:
         auto const* earlier = std::exchange(whole_exports_[part.server], &part);
         if (earlier == nullptr) return;
         for (auto const* one : {&part, earlier})
-            if (one->group.server.empty() && one->rows.name().empty())
+            if (one->is_unnamed())
                 ask(one->file, fmt::format("cannot tell whether {} and {} are exports of two servers",
                                            earlier->file, part.file));
         note_changed_identifiers(*earlier, part);

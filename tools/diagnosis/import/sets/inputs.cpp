@@ -246,12 +246,13 @@ private:
 
     std::optional<Error> parse_export(InputFile& input, Tables const& tables) {
         auto const& name = input.source->name;
-        if (auto const [first, is_new] = exports_.emplace(input.source->text, name); !is_new) {
+        auto database = scoped_database(options_, server_, name);
+        if (!database) database = options_.database;
+        auto& same_text = exports_[input.source->text];
+        if (auto const [first, is_new] = same_text.emplace(database.value_or(""), name); !is_new) {
             input.content = Skipped{"a copy of " + first->second};
             return std::nullopt;
         }
-        auto database = scoped_database(options_, server_, name);
-        if (!database) database = options_.database;
         auto const& read =
             input.content.emplace<Export>(read_export(name, tables, database, options_.option_names));
         auto error = unreadable_row(read.reported, options_.strictness, options_.option_names);
@@ -303,7 +304,8 @@ private:
     std::vector<Reported>& reported_;
     Owners owners_;
     std::map<std::string, std::vector<std::string>> unpublished_;  // scripts, by project
-    std::unordered_map<std::string_view, std::string> exports_;    // file names, by content
+    // File names, by content and by the database of rows that name none.
+    std::unordered_map<std::string_view, std::map<std::string, std::string, LessWithoutCase>> exports_;
     bool has_duplicate_ = false;
 };
 

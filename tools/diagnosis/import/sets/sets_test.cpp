@@ -70,6 +70,67 @@ Source server_group() {
         "Name,DBName,name,remote_service_name,broker_instance,address\nH\\A,D,R,,,LOCAL\nH\\B,D,R,,,LOCAL\n"};
 }
 
+TEST(SeveralServers, NeedNamesIfTheirExportsGiveMsdbDifferentIdentifiers) {
+    auto const databases = [](std::string const& file, char digit, std::string const& server = "") {
+        return Source{
+            file,
+            fmt::format("server,name,service_broker_guid\n{},msdb,{}F9619FF-8B86-D011-B42D-00C04FC964FF\n",
+                        server, digit)};
+    };
+    auto const refusal = AllOf(HasSubstr("different broker identifiers"), HasSubstr("--instance"));
+    EXPECT_THAT(error_of(read({databases("a.csv", '1'), databases("b.csv", '2')})), refusal);
+    EXPECT_THAT(error_of(read({databases("a.csv", '1'), databases("b.csv", '2', "B")})),
+                AllOf(StartsWith("a.csv"), refusal));
+    EXPECT_EQ(error_of(read({databases("a.csv", '1'), databases("b.csv", '1', "B")})), "accepted");
+    EXPECT_EQ(
+        error_of(import({{"A", {databases("a.csv", '1'), databases("b.csv", '2')}}}, test::import_options())),
+        "accepted");
+}
+
+TEST(SeveralServers, NeedNoNameForAnEmptyQueue) {
+    Source queue{"queue.csv", "database_name,to_service_name\n"};
+    auto const result = read({exported("R", "A"), exported("S", "B"), queue});
+    ASSERT_THAT(routes_of(result), ElementsAre("A/D/R", "B/D/S"));
+    EXPECT_THAT(result->sources.back().servers, IsEmpty());
+    EXPECT_THAT(result->reported.back().message, HasSubstr("skipped an empty transmission queue"));
+    queue.text += "D,S\n";
+    EXPECT_THAT(error_of(read({exported("R", "A"), exported("S", "B"), queue})), HasSubstr("--instance"));
+}
+
+TEST(EqualExports, AreCopiesOnlyIfTheyAreForOneDatabase) {
+    std::string const text = "name,remote_service_name,broker_instance,address\nR,,,LOCAL\n";
+    auto options = test::import_options();
+    options.scoped_databases = {{"1.csv", "East"}, {"2.csv", "West"}, {"3.csv", "WEST"}};
+    auto const result = import({{"A", {{"1.csv", text}, {"2.csv", text}, {"3.csv", text}}}}, options);
+    ASSERT_THAT(routes_of(result), ElementsAre("A/East/R", "A/West/R"));
+    EXPECT_EQ(result->sources.back().read_as, "a copy of 2.csv");
+}
+
+TEST(TcpEndpoints, AreReadFromAFolder) {
+    auto const port_with = [](std::string const& name, std::string const& text) {
+        auto const result =
+            read_folder({{"f/endpoint.csv", "name,is_message_forwarding_enabled\nGate,0\n"}, {name, text}});
+        auto const& port = result.value().instances.at(0).background.facts.endpoint.port;
+        return port ? port->value : 0;
+    };
+    EXPECT_EQ(port_with("f/a.csv", "name,port,type_desc\nAdmin,0,TSQL\nGate,4030,SERVICE_BROKER\n"), 4030);
+    EXPECT_EQ(port_with("f/z.json", R"([{"name": "Gate", "port": 4030, "type_desc": "SERVICE_BROKER"}])"),
+              4030);
+    EXPECT_EQ(port_with("f/z.csv", "name,endpoint_id,port\nGate,65536,4030\n"), 4030);
+    EXPECT_EQ(port_with("f/z.csv", "name,port,type_desc\nGate,8080,proxy\n"), 0);
+}
+
+TEST(RestoringDatabase, StaysSoUntilALaterFileShowsOtherwise) {
+    auto const is_restoring_after = [](std::string const& later) {
+        auto const result =
+            read({{"1.csv", "name,is_broker_enabled,state_desc\nD,1,RESTORING\n"}, {"later.txt", later}});
+        return result.value().instances.at(0).background.facts.databases.at("D").is_restoring;
+    };
+    EXPECT_TRUE(is_restoring_after("name,is_broker_enabled\nD,1\n"));
+    EXPECT_FALSE(is_restoring_after("name,is_broker_enabled,state_desc\nD,1,ONLINE\n"));
+    EXPECT_FALSE(is_restoring_after("RESTORE DATABASE D WITH RECOVERY\nGO\nALTER DATABASE D SET ONLINE"));
+}
+
 TEST(SeveralServers, AreKeptApart) {
     EXPECT_THAT(routes_of(read({exported("R", "A"), exported("S", "B")})), ElementsAre("A/D/R", "B/D/S"));
     EXPECT_THAT(routes_of(read({{"both.json", exported("R", "A").text + exported("S", "B").text}})),

@@ -133,7 +133,11 @@ void FactRecorder::record(Setting const& statement) {
                              !one.login.empty() && one.login.find('\\') == std::string::npos;
                          facts.has_valid_owner = is_sql_login ? Fact<bool>(here(true)) : std::nullopt;
                      },
-                     [&](Setting::Mode const& one) { restriction_of(facts, one.aspect) = here(one.applies); },
+                     [&](Setting::Mode const& one) {
+                         // SET ONLINE removes the doubt that a RESTORE has put on that state.
+                         facts.is_restoring = facts.is_still_restoring();
+                         restriction_of(facts, one.aspect) = here(one.applies);
+                     },
                      [&](Setting::Replication const& one) { server_.set_replicated(database, one.joins); }},
                statement.what);
 }
