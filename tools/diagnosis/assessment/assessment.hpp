@@ -1,5 +1,4 @@
-// Assesses one conversation. `where`, `lint`, `trace-route`, `simulate` and the verification of fixes all
-// start here, and differ only in the checks that they run.
+// Assesses one conversation: its path, the problems that a list of checks finds on it, and its doubts.
 #pragma once
 
 #include <optional>
