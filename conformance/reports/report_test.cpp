@@ -66,7 +66,10 @@ TEST(Report, CountsByVerdictAndRule) {
     EXPECT_EQ(summary.by_rule[0].conform, 1U);
 }
 
+// Adds a conforming golden case without rules, so that a rule of all the others is still ranked.
 std::vector<std::string> ranking_of(std::vector<CaseReport> cases) {
+    cases.push_back(case_report(cases.size(), "other/case", Verdict::conforms));
+    cases.back().rules.clear();
     std::vector<std::string> lines;
     for (auto const& one : summarize(report_with(std::move(cases))).failing_rules)
         lines.push_back(failures_text(one));
@@ -87,6 +90,23 @@ TEST(Report, RanksARuleThatAGroupTestsAlthoughItDoesNotApply) {
     std::vector cases = {case_report(0, "a/b", Verdict::violates), case_report(1, "c/d", Verdict::conforms)};
     cases[0].tested_rules = {"EXPIRY-1", "SCOPE-2"};
     EXPECT_THAT(ranking_of(cases), ElementsAre("EXPIRY-1: 1 of 1 case fails", "SCOPE-2: 1 of 2 cases fails"));
+}
+
+TEST(Report, RanksRulesOnlyByJudgedCases) {
+    std::vector cases = {case_report(0, "a/b", Verdict::violates),
+                         case_report(1, "a/c", Verdict::unsupported), case_report(2, "a/d", Verdict::crash)};
+    cases[2].was_asked = false;
+    EXPECT_THAT(ranking_of(cases), ElementsAre("SCOPE-2: 1 of 1 case fails"));
+}
+
+TEST(Report, DoesNotRankARuleThatNineInTenJudgedCasesUse) {
+    std::vector cases = {case_report(0, "a/0", Verdict::violates)};
+    cases[0].rules.emplace_back("EXPIRY-1");
+    while (cases.size() < 8)
+        cases.push_back(case_report(cases.size(), "a/" + std::to_string(cases.size()), Verdict::conforms));
+    EXPECT_THAT(ranking_of(cases), ElementsAre("EXPIRY-1: 1 of 1 case fails", "SCOPE-2: 1 of 8 cases fails"));
+    cases.push_back(case_report(8, "a/8", Verdict::conforms));
+    EXPECT_THAT(ranking_of(cases), ElementsAre("EXPIRY-1: 1 of 1 case fails"));
 }
 
 TEST(Report, FrequenciesCompareAddressesAsAddresses) {

@@ -31,15 +31,20 @@ std::vector<FailingRule> failing_rules(Report const& report) {
     // Some golden cases have far more derived cases than others, which would distort the counts.
     bool const counts_derived = !has_failure(false);
     if (counts_derived && !has_failure(true)) return {};
+    std::vector<CaseReport const*> judged;
+    for (auto const& one : report.cases)
+        if (one.verdict != Verdict::unsupported && one.was_asked && (counts_derived || !is_derived(one.id)))
+            judged.push_back(&one);
     std::vector<FailingRule> ranked;
     for (auto const rule : rule_ids()) {
         FailingRule score{rule};
-        for (auto const& one : report.cases) {
-            if (!is_about(one, rule) || (is_derived(one.id) && !counts_derived)) continue;
+        for (auto const* one : judged) {
+            if (!is_about(*one, rule)) continue;
             ++score.cases;
-            if (fails_a_rule(report, one)) ++score.failing;
+            if (fails_a_rule(report, *one)) ++score.failing;
         }
-        if (score.failing > 0) ranked.push_back(score);
+        // A rule that nine in ten cases use does not tell the failures from the rest.
+        if (score.failing > 0 && 10 * score.cases < 9 * judged.size()) ranked.push_back(score);
     }
     std::stable_sort(ranked.begin(), ranked.end(), [](FailingRule const& a, FailingRule const& b) {
         return failure_weight(a) > failure_weight(b);
