@@ -22,6 +22,10 @@ GO
 CREATE PROCEDURE #ssbroute_print_run AS
 BEGIN
     DECLARE @event_columns nvarchar(max), @trace_columns nvarchar(max), @events_error nvarchar(max);
+    DECLARE @endpoint_state nvarchar(60);
+    IF OBJECT_ID('sys.service_broker_endpoints') IS NOT NULL
+        EXEC sys.sp_executesql N'SET @state = (SELECT state_desc FROM sys.service_broker_endpoints);',
+            N'@state nvarchar(60) OUTPUT', @endpoint_state OUTPUT;
     BEGIN TRY
         EXEC sys.sp_executesql N'SET @json = (SELECT name, type_name FROM sys.dm_xe_object_columns
             WHERE object_name = N''broker_message_classify'' FOR JSON PATH);',
@@ -37,7 +41,7 @@ BEGIN
             CAST(SERVERPROPERTY('ProductVersion') AS nvarchar(128)) AS product_version,
             @@VERSION AS full_version,
             CAST(SERVERPROPERTY('Collation') AS nvarchar(128)) AS server_collation,
-            (SELECT state_desc FROM sys.service_broker_endpoints) AS endpoint_state,
+            @endpoint_state AS endpoint_state,
             JSON_QUERY(@event_columns) AS event_columns, JSON_QUERY(@trace_columns) AS trace_columns,
             @events_error AS events_error
         FOR JSON PATH, WITHOUT_ARRAY_WRAPPER);

@@ -95,7 +95,7 @@ void refuse_instance_in_use(sql::Script& script) {
 }
 
 void restore_instance(sql::Script& script, Footprint const& footprint) {
-    script.add("IF " + has_named("sys.service_broker_endpoints", endpoint_name));
+    script.add("IF " + has_named("sys.endpoints", endpoint_name));
     script.add("BEGIN");
     script.use("msdb");
     sql::CreateRoute const restore{"msdb", local_route("AutoCreatedLocal")};
