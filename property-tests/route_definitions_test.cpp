@@ -31,8 +31,15 @@ std::vector<Refusal> checked(RouteDefinition const& definition) {
 
 PROPERTY(ARouteIsTakenWhenItIsWellFormedAndOnlyThen, "", at_least(20)) {
     auto const route = *routes(*messages());
-    interest.when(is_well_formed(route));
-    REQUIRE_EQ(checked(definition_of(route)).empty(), is_well_formed(route));
+    // DEFINE-6 does not require the port.
+    auto const with_port = [](Address const& one) {
+        return one == Address("TCP://a") ? Address("TCP://a:9") : one;
+    };
+    auto complete = route;
+    complete.address = with_port(route.address);
+    if (route.mirror_address) complete.mirror_address = with_port(*route.mirror_address);
+    interest.when(is_well_formed(complete));
+    REQUIRE_EQ(checked(definition_of(route)).empty(), is_well_formed(complete));
 }
 
 using OptionText = std::optional<std::string>;
@@ -40,7 +47,7 @@ using OptionText = std::optional<std::string>;
 RouteDefinition any_definition() {
     auto const addresses =
         rc::gen::element<OptionText>(std::nullopt, std::nullopt, "", "LOCAL", "transport", "TCP://a:4022",
-                                     "tcp://A:4022", "TCP://b:4022", "TCP://a");
+                                     "tcp://A:4022", "TCP://b:4022", "TCP://a", "a:4022");
     return {.service_name = *rc::gen::element<OptionText>(std::nullopt, "", "Svc", dynamic_routing_service),
             .broker_instance = *rc::gen::element<OptionText>(std::nullopt, std::nullopt, "", "identifier"),
             .address = *addresses,
@@ -99,7 +106,7 @@ PROPERTY(AMalformedAddressIsRejected, "DEFINE-6", at_least(25)) {
     auto const one = any_definition();
     std::set const addresses = {one.address, one.mirror_address};
     interest.when(expect_rejection(one, DefinitionRule::define_6,
-                                   addresses.contains("") || addresses.contains("TCP://a")));
+                                   addresses.contains("") || addresses.contains("a:4022")));
 }
 
 PROPERTY(ATransportRouteHasNoServiceName, "DEFINE-7", at_least(3)) {

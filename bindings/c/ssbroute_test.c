@@ -132,10 +132,10 @@ static void test_wrong_input(void) {
 }
 
 static void test_routing_tables(void) {
-    char const script[] = "USE Sales;\nCREATE ROUTE R WITH ADDRESS = 'TCP://host2';\n";
+    char const script[] = "USE Sales;\nCREATE ROUTE R WITH ADDRESS = 'host2';\n";
     char const options[] = "{\"name\": \"routes.sql\", \"now\": \"2026-01-01T00:00:00Z\", \"lenient\": true}";
     check(contains(ssbroute_import_sql(script, strlen(script), options, strlen(options)),
-                   "\"address\":\"TCP://host2\""),
+                   "\"address\":\"host2\""),
           "a script is imported");
     check(contains(ssbroute_lint(TEXT("{\"databases\": [{\"name\": \"msdb\", \"routes\": [{\"name\": \"R\","
                                       " \"address\": \"TCP://host2\"}]}]}"),

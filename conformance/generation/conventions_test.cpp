@@ -42,6 +42,7 @@ TEST(Conventions, ApplyToAnAddressInAServiceNameOnlyWithATransportRoute) {
 TEST(Conventions, RequireTheRouteOfExample3) {
     auto parts = routed_to("TCP://a:1");
     parts.searched().routes.front().mirror_address = Address("TCP://b:1");
+    EXPECT_EQ(convention_of(routed_to("TCP://a")), "address-notation");
     EXPECT_EQ(convention_of(parts), "invalid-route");
     parts.searched().routes.front().remote_service_name = ServiceName("Orders");
     EXPECT_EQ(convention_of(parts), "");

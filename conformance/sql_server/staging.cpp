@@ -133,7 +133,21 @@ private:
     }
 
     [[nodiscard]] Address staged_address(Address const& address) const {
-        return is_loopback(address) ? loopback() : in_reserved_domain(address);
+        return is_loopback(address) ? loopback() : in_reserved_domain(without_final_slash(address));
+    }
+
+    // The syntax of CREATE ROUTE has no slash after the port, so a server may reject it. It stays only if
+    // the case compares the two spellings.
+    [[nodiscard]] Address without_final_slash(Address const& address) const {
+        auto const bare = Address::that_begins(address.text());
+        if (!bare || address.text() != bare->text() + "/") return address;
+        auto const is_bare = [&](std::optional<Address> const& other) {
+            return other == address && Address::that_begins(other->text())->text() == other->text();
+        };
+        for (auto const& database : parts_.databases)
+            for (auto const& route : database.routes)
+                if (is_bare(route.address) || is_bare(route.mirror_address)) return address;
+        return *bare;
     }
 
     UtcTime staged_expiry(UtcTime expiry) {
@@ -148,6 +162,8 @@ private:
     Route staged_route(Route route) {
         if (auto const refused = refusals(definition_of(route)); !refused.empty())
             skip(fmt::format("CREATE ROUTE rejects a route ({})", id(refused.front().rule)));
+        if (is_portless(route.address) || is_portless(route.mirror_address.value_or(route.address)))
+            skip("an address has no port, so its next hop is unknown");
         check_spelling(route.broker_instance);
         route.name = prefixed(route.name);
         route.address = staged_address(route.address);

@@ -1,5 +1,5 @@
--- DEFINE-6. An address must have the documented form: LOCAL, TRANSPORT or a valid network address.
--- That is TCP://host:port. Source: CREATE ROUTE, argument ADDRESS; message 9744.
+-- DEFINE-6. An address must be LOCAL, TRANSPORT, a valid network address or an address without a port.
+-- Those are TCP://host:port and TCP://host. Source: CREATE ROUTE, argument ADDRESS and example D; message 9744.
 
 USE ssbroute_definitions;
 -- taken
@@ -28,8 +28,14 @@ CREATE ROUTE OtherScheme WITH ADDRESS = 'HTTP://parts.example:4022';
 GO
 
 USE ssbroute_definitions;
--- refused: DEFINE-6 (9744)
+-- As in example D of CREATE ROUTE, and as reported for SQL Server 2025. The syntax requires the port.
+-- taken
 CREATE ROUTE NoPort WITH ADDRESS = 'TCP://parts.example';
+GO
+
+USE ssbroute_definitions;
+-- refused: DEFINE-6 (9744)
+CREATE ROUTE CommaBeforeThePort WITH ADDRESS = 'TCP://parts.example,4022';
 GO
 
 USE ssbroute_definitions;

@@ -26,6 +26,7 @@ ADDRESSES = {
     ONE: ("network", "one"),
     "tcp://ONE.example:04022/path": ("network", "one"),
     "TCP://two.example:4022": ("network", "two"),
+    "TCP://two.example": ("portless", "tcp://two.example"),
     "two.example": ("none", "two.example"),
     "": ("none", ""),
     "x" * 257: ("none", "x"),

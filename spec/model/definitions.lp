@@ -5,7 +5,8 @@
 %   lifetime(D,S)     S seconds, within the server's range or below it
 %   beyond(D)         the lifetime is above the server's range; then without lifetime(D,S)
 %   length(T,N)       the text T has N UTF-16 code units
-%   form(T,F)         F is local, transport, network (a valid network address) or none (any other text, still a network address)
+%   form(T,F)         F is local, transport, network (a valid network address), portless (an address without a port)
+%                     or none (any other text, still a network address)
 %   same(T,U)         the texts T and U are equal as addresses; in both directions, and each with itself
 %   name(D,B,N)       D names its route N, in the database B, both compared as given; without this fact DEFINE-11 passes D over
 % Definitions are made one after the other, in the order of D. A refused one, for whatever reason, makes no route.
@@ -32,7 +33,7 @@ refused(D,"DEFINE-4") :- gives(D,broker_instance), not gives(D,service_name).
 % DEFINE-5: The two addresses of a mirrored route must be real network addresses, neither LOCAL nor TRANSPORT.
 refused(D,"DEFINE-5") :- gives(D,mirror_address), has(D,_,(local;transport)).
 
-% DEFINE-6: An address must have the documented form: LOCAL, TRANSPORT or a valid network address.
+% DEFINE-6: An address must be LOCAL, TRANSPORT, a valid network address or an address without a port.
 refused(D,"DEFINE-6") :- has(D,_,none).
 
 % DEFINE-7: A TRANSPORT route must not specify a service name, and therefore cannot have an identifier.

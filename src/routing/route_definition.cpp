@@ -99,12 +99,15 @@ public:
                                fmt::join(unreal, " and "), verb(unreal.size())));
     }
 
-    // DEFINE-6. An address must have the documented form: LOCAL, TRANSPORT or a valid network address.
+    // DEFINE-6. An address must be LOCAL, TRANSPORT, a valid network address or an address without a port.
     void define_6() {
         std::vector<std::string> malformed;
-        if (address_ && !address_->is_well_formed()) malformed.push_back("ADDRESS " + described(*address_));
-        if (mirror_address_ && !mirror_address_->is_well_formed())
-            malformed.push_back("MIRROR_ADDRESS " + described(*mirror_address_));
+        auto const is_malformed = [](std::optional<Address> const& address) {
+            return address && !address->is_well_formed() && !is_portless(*address);
+        };
+        if (is_malformed(address_)) malformed.push_back("ADDRESS " + in_quotes(address_->text()));
+        if (is_malformed(mirror_address_))
+            malformed.push_back("MIRROR_ADDRESS " + in_quotes(mirror_address_->text()));
         if (!malformed.empty())
             refuse(DefinitionRule::define_6, 9744,
                    fmt::format("{} {} not of the form TCP://host:port, LOCAL or TRANSPORT",
@@ -158,11 +161,6 @@ private:
         refusals_.push_back({rule, message_number, std::move(message)});
     }
 
-    static std::string described(Address const& address) {
-        bool const lacks_only_the_port = Address(address.text() + ":4022").is_well_formed();
-        return in_quotes(address.text()) + (lacks_only_the_port ? " (no port)" : "");
-    }
-
     RouteDefinition const& definition_;
     std::optional<Address> address_;
     std::optional<Address> mirror_address_;
@@ -176,6 +174,16 @@ constexpr std::array<std::string_view, 11> ids = {"DEFINE-1", "DEFINE-2",  "DEFI
 }  // namespace
 
 std::string_view id(DefinitionRule rule) { return ids[static_cast<std::size_t>(rule)]; }
+
+// Part of DEFINE-6. The excluded characters belong to a client's name for a server, such as `host,1433`,
+// `host\instance` or `(local)`.
+bool is_portless(Address const& address) {
+    auto text = address.text();
+    if (text.ends_with('/')) text.pop_back();
+    auto const with_port = text + ":1";
+    auto const valid = Address::that_begins(with_port);
+    return valid && valid->text() == with_port && text.find_first_of(",;\\(") == std::string::npos;
+}
 
 std::vector<Refusal> refusals(RouteDefinition const& definition) {
     Check check(definition);

@@ -49,6 +49,9 @@ struct Refusal {
     std::string message;
 };
 
+/// Whether this is `TCP://host`, with or without a final slash. DEFINE-6 accepts it, but its port is unknown.
+bool is_portless(Address const& address);
+
 /// Every rule that a definition breaks, each once, in the order of the rules; none: the server takes it. What
 /// is not given is not checked: that CREATE ROUTE needs ADDRESS is no rule of these.
 ///

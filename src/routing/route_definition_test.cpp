@@ -159,8 +159,8 @@ TEST(RouteDefinition, Define5AMirroredRouteHasNetworkAddresses) {
 }
 
 TEST(RouteDefinition, Define6AnAddressHasTheDocumentedForm) {
-    for (auto const* address : {"TCP://a.example", "a.example:4022", "TCP://a.example:0",
-                                "TCP://a.example:65536", "UDP://a.example:1", "LOCAL ", "TCP://:4022"})
+    for (auto const* address : {"a.example", "a.example:4022", "TCP://a.example:0", "TCP://a.example:65536",
+                                "UDP://a.example:1", "LOCAL ", "TCP://:4022"})
         EXPECT_THAT(broken({.address = address}), ElementsAre("DEFINE-6")) << address;
     for (auto const* address :
          {"tcp://a.example:4022", "TCP://a.example:4022/", "TCP://[::1]:4022", "TCP://a:65535"})
@@ -170,10 +170,22 @@ TEST(RouteDefinition, Define6AnAddressHasTheDocumentedForm) {
     EXPECT_THAT(broken(definition), ElementsAre("DEFINE-6"));
 }
 
-TEST(RouteDefinition, Define6TellsThatOnlyThePortIsMissing) {
-    EXPECT_THAT(message_of_the_only({.address = "TCP://a.example"}),
-                HasSubstr("'TCP://a.example' (no port)"));
-    EXPECT_THAT(message_of_the_only({.address = "a.example"}), testing::Not(HasSubstr("no port")));
+TEST(RouteDefinition, Define6AcceptsAnAddressWithoutAPort) {
+    for (auto const* address : {"TCP://a.example", "tcp://a/", "TCP://192.0.2.1", "TCP://[::1]"}) {
+        EXPECT_TRUE(is_portless(Address(address))) << address;
+        EXPECT_THAT(broken({.address = address}), IsEmpty()) << address;
+    }
+    auto definition = mirrored();
+    definition.mirror_address = "TCP://b.example";
+    EXPECT_THAT(broken(definition), IsEmpty());
+    for (auto const* address : {"TCP://a:4022", "TCP://a:4022/", "TCP://a:4022/b", "LOCAL"})
+        EXPECT_FALSE(is_portless(Address(address))) << address;
+}
+
+TEST(RouteDefinition, Define6RejectsAMistypedPortOrAnInstanceName) {
+    for (auto const* address : {"TCP://", "TCP://a:", "TCP://a,4022", "TCP://a;4022", "TCP://a/4022",
+                                "TCP://a 4022", "TCP://a\\b", "TCP://(local)", "TCP://::1"})
+        EXPECT_THAT(broken({.address = address}), ElementsAre("DEFINE-6")) << address;
 }
 
 TEST(RouteDefinition, Define7TransportGoesWithNoServiceName) {

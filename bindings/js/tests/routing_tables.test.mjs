@@ -57,7 +57,7 @@ test('an import says where it is from', () => {
 });
 
 test('a script that the server would refuse is taken on request', () => {
-    const script = "USE Sales; CREATE ROUTE R WITH ADDRESS = 'TCP://host2'";
+    const script = "USE Sales; CREATE ROUTE R WITH ADDRESS = 'host2'";
     const routes = (options) =>
         importSql(script, { now, ...options }).instances[0].instance.databases.flatMap((one) =>
             (one.routes ?? []).map(({ name }) => name),

@@ -28,6 +28,30 @@ results=$BATS_TEST_DIRNAME/synthetic-results.txt
     shows_not 'CREATE DATABASE'
 }
 
+@test "only an instance-wide script needs the view of Service Broker endpoints" {
+    view=sys.service_broker_endpoints
+    "$SSBROUTE" cases --format tsql --filter 'examples/*' | grep -F $view >uses
+    [ "$(wc -l <uses)" -eq 2 ]
+    [[ $(<uses) == *"IF OBJECT_ID('$view') IS NOT NULL"*"EXEC sys.sp_executesql N'"*"$view);'," ]]
+    run -0 "$SSBROUTE" cases --format tsql --cleanup
+    shows_not $view
+}
+
+@test "the script omits a slash after the port, unless the case compares both spellings" {
+    run -0 "$SSBROUTE" cases --format tsql --filter 'examples/2-*'
+    shows "ADDRESS = ''TCP://host2[^']*:4022''"
+    shows_not ":4022/''"
+    run -0 "$SSBROUTE" cases --format tsql --filter 'choices/identical-routes/outgoing-slash-after-the-port-valid-routes'
+    shows ":4022/''"
+    shows ":4022''"
+}
+
+@test "a case with an address without a port is skipped" {
+    run -0 "$SSBROUTE" cases --format tsql --filter 'choices/identical-routes/*'
+    shows '^-- Skipped .*: an address has no port'
+    shows_not "ADDRESS = ''TCP://[^:']*''"
+}
+
 @test "conflicting options are rejected" {
     run -2 "$SSBROUTE" cases --filter 'nothing/*'
     run -2 "$SSBROUTE" cases --cleanup

@@ -27,19 +27,19 @@ Json database_of(Json const& import) {
 }
 
 TEST(ImportSql, ReadsAScriptAsItsOptionsSay) {
-    auto const import = imported("CREATE ROUTE R WITH ADDRESS = 'TCP://$(Host)', LIFETIME = 60", R"({
+    auto const import = imported("CREATE ROUTE R WITH ADDRESS = 'UDP://$(Host)', LIFETIME = 60", R"({
         "name": "routes.sql", "instance": "Server1", "database": "Sales", "now": "2026-01-01T00:00:00Z",
         "variables": {"Host": "host2"}, "lenient": true})");
     EXPECT_EQ(import["instances"][0]["name"], "Server1");
     EXPECT_EQ(import["reported"][0]["file"], "routes.sql");
     auto const database = database_of(import);
     EXPECT_EQ(database["name"], "Sales");
-    EXPECT_EQ(database["routes"].back()["address"], "TCP://host2");
+    EXPECT_EQ(database["routes"].back()["address"], "UDP://host2");
     EXPECT_EQ(database["routes"].back()["lifetime"], "2026-01-01T00:01:00Z");
 }
 
 TEST(ImportSql, RefusesWhatTheServerRefusesUnlessItIsLenient) {
-    std::string const script = "USE Sales; CREATE ROUTE R WITH ADDRESS = 'TCP://host2'";
+    std::string const script = "USE Sales; CREATE ROUTE R WITH ADDRESS = 'host2'";
     EXPECT_EQ(database_of(imported(script, ""))["routes"].size(), 1);
     EXPECT_EQ(database_of(imported(script, R"({"lenient": true})"))["routes"].size(), 2);
 }

@@ -82,8 +82,6 @@ Diagnostic wrong_address(TripHop const& at) {
         at, Kind::route_with_wrong_address, &*at.lookup.route,
         fmt::format("Route {} leads to {}, {}.", at.lookup.route->name, link.address.text(), problem),
         std::move(fix));
-    if (is_portless(link.address.text()) && at.lookup.route->address.is_network())
-        found.notes.emplace_back(portless_note);
     if (auto const used = host_and_port(link.address.text());
         used.port && may_reach_other_instance(at.hop) && may_serve(at, link.to->server))
         found.advice = fmt::format("For a port mapping, add --alias {}:{}={}.", used.host, *used.port,

@@ -141,7 +141,7 @@ std::vector<Route const*> pointers(std::span<Route const> routes);
 std::vector<Route const*> joined(std::vector<Route const*> first, std::vector<Route const*> const& second);
 
 // The checks of one table.
-void check_definitions(Table const& table, UtcTime now, Findings& findings);
+void check_definitions(Estate const& estate, Table const& table, Findings& findings);
 void check_lifetimes(Table const& table, UtcTime now, LintOptions const& options, Findings& findings);
 void check_choices(Estate const& estate, Table const& table, Findings& findings);
 void check_dynamic_routing(Table const& table, UtcTime now, Findings& findings);

@@ -4,8 +4,9 @@
 #include <fmt/format.h>
 
 #include "diagnosis/checks/checks.hpp"
+#include "diagnosis/fixes/change_check.hpp"
+#include "diagnosis/fixes/proposals.hpp"
 #include "diagnosis/lookup.hpp"
-#include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/topics.hpp"
 #include "routing/route_definition.hpp"
 
@@ -94,12 +95,11 @@ CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'parts:4022';)",
     KindEntry{
         .kind = Kind::port_missing,
         .id = "port-missing",
-        .severity = Severity::error,
-        .sentence = "A network address has no port.",
+        .severity = Severity::warning,
+        .sentence = "A network address has no port, and the documentation does not say which one is used.",
         .remedy = "Add the port of the Service Broker endpoint.",
         .rules = {"DEFINE-6"},
-        .cause = Kind::route_with_wrong_address,
-        .example_command = "lint --lenient",
+        .route_column = "address",
         .example = R"(
 CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = 'TCP://parts';)",
     },
@@ -232,17 +232,6 @@ constexpr std::array refused = {
     Refused{DefinitionRule::define_10, Kind::dynamic_routing_with_identifier, "Omit BROKER_INSTANCE."},
 };
 
-bool lacks_only_the_port(Address const& address) {
-    return !address.is_well_formed() && Address(address.text() + ":4022").is_well_formed();
-}
-
-bool only_ports_are_missing(Route const& route) {
-    auto const fits = [](Address const& address) {
-        return address.is_well_formed() || lacks_only_the_port(address);
-    };
-    return fits(route.address) && (!route.mirror_address || fits(*route.mirror_address));
-}
-
 // The route as the server would be asked for it now.
 RouteDefinition definition_at(Route const& route, UtcTime now) {
     auto definition = definition_of(route);
@@ -272,17 +261,12 @@ void check_refusals(Table const& table, Route const& route, UtcTime now, Finding
     for (auto const& refusal : refusals(definition)) {
         auto const& found = *std::find_if(refused.begin(), refused.end(),
                                           [&](Refused const& one) { return one.rule == refusal.rule; });
-        auto kind = found.kind;
-        if (kind == Kind::malformed_address && only_ports_are_missing(route)) kind = Kind::port_missing;
         auto const number =
             refusal.message_number ? fmt::format(" (message {})", *refusal.message_number) : std::string();
-        auto& finding = findings.add(kind, table, {&route},
+        auto& finding = findings.add(found.kind, table, {&route},
                                      fmt::format("Route {} does not have the documented form: {}{}.",
                                                  in_quotes(route.name), refusal.message, number),
                                      std::string(found.advice));
-        if (refusal.rule == DefinitionRule::define_6 &&
-            any_of(network_addresses_of(route), [](Address const& one) { return is_portless(one.text()); }))
-            finding.notes.emplace_back(portless_note);
         // These rules apply to several options.
         if (is_one_of(refusal.rule, std::array{DefinitionRule::define_1, DefinitionRule::define_2,
                                                DefinitionRule::define_6}))
@@ -317,9 +301,25 @@ void check_port(Table const& table, Route const& route, Findings& findings) {
     if (!in_address) finding.route_column = "mirror_address";
 }
 
+void check_missing_port(Estate const& estate, Table const& table, Route const& route, Findings& findings) {
+    auto const addresses = network_addresses_of(route);
+    auto const portless = std::find_if(addresses.begin(), addresses.end(), is_portless);
+    if (portless == addresses.end()) return;
+    auto& finding = findings.add(
+        Kind::port_missing, table, {&route},
+        fmt::format("Route {} points to {}, which has no port. The documentation does not say which port is "
+                    "used, so the route was not followed.",
+                    in_quotes(route.name), portless->text()),
+        "Use the format TCP://host:port, with the port of that server's Service Broker endpoint.");
+    if (portless != addresses.begin()) finding.route_column = "mirror_address";
+    offer(estate, finding,
+          add_ports(estate, {estate.index().servers.at(finding.server), finding.database}, route));
+}
+
 bool is_suspicious(Route const& route, UtcTime now) {
     auto const& mirror = route.mirror_address;
-    return !refusals(definition_at(route, now)).empty() ||
+    return !refusals(definition_at(route, now)).empty() || !route.address.is_well_formed() ||
+           (mirror && !mirror->is_well_formed()) ||
            (route.broker_instance && !route.broker_instance->is_guid()) ||
            has_port_of_database_engine(route.address) || (mirror && has_port_of_database_engine(*mirror));
 }
@@ -352,7 +352,8 @@ void check_route_names(Table const& table, std::vector<Route const*> const& as_g
 
 Topic definition_topic() { return {"Route definitions", definition_kinds}; }
 
-void check_definitions(Table const& table, UtcTime now, Findings& findings) {
+void check_definitions(Estate const& estate, Table const& table, Findings& findings) {
+    auto const now = estate.now();
     std::vector<std::uint32_t> suspicious;
     for (std::size_t i = 0; i < table.routes.size(); ++i)
         if (is_suspicious(*table.routes[i], now)) suspicious.push_back(table.given[i]);
@@ -364,6 +365,7 @@ void check_definitions(Table const& table, UtcTime now, Findings& findings) {
         check_refusals(table, route, now, findings);
         check_identifier(table, route, findings);
         check_port(table, route, findings);
+        check_missing_port(estate, table, route, findings);
     }
     check_route_names(table, as_given, findings);
 }

@@ -86,10 +86,10 @@ TEST(DefinitionChecks, AMissingPortIsToldAsSuch) {
     EXPECT_THAT(found_in({route("R").to("Svc").at("TCP://a:4022")}, Kind::port_missing), IsEmpty());
 }
 
-TEST(DefinitionChecks, AMissingPortBesideAnotherFaultIsAMalformedAddress) {
+TEST(DefinitionChecks, ReportsAMissingPortAndAMalformedMirrorAddressSeparately) {
     auto const routes =
         std::vector<Route>{route("R").to("Svc").with(guid).at("TCP://a").mirrored_at("partner2")};
-    EXPECT_THAT(found_in(routes, Kind::port_missing), IsEmpty());
+    EXPECT_THAT(found_in(routes, Kind::port_missing), ElementsAre("Sales.R"));
     EXPECT_THAT(found_in(routes, Kind::malformed_address), ElementsAre("Sales.R"));
 }
 

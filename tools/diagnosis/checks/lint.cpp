@@ -23,7 +23,7 @@ std::vector<Diagnostic> check_tables(Estate const& estate, LintOptions const& op
         check_failover(estate, id, findings);
         for (auto const& database : estate.server(id).instance.databases()) {
             Table const table(estate, estate.server(id), database);
-            check_definitions(table, now, findings);
+            check_definitions(estate, table, findings);
             check_lifetimes(table, now, options, findings);
             check_choices(estate, table, findings);
             check_dynamic_routing(table, now, findings);

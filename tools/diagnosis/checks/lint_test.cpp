@@ -59,7 +59,7 @@ TEST(Lint, AFindingTellsItsPlaceAndWhatToDo) {
     ASSERT_THAT(findings, SizeIs(1));
     auto const& finding = findings.front();
     EXPECT_EQ(finding.kind, Kind::port_missing);
-    EXPECT_EQ(finding.severity, Severity::error);
+    EXPECT_EQ(finding.severity, Severity::warning);
     EXPECT_EQ(finding.server, "Server1");
     EXPECT_EQ(finding.database, "Sales");
     EXPECT_THAT(finding.routes, ElementsAre("R"));

@@ -14,6 +14,7 @@
 #include "diagnosis/model/server_identity.hpp"
 #include "model/ascii.hpp"
 #include "model/stand_in.hpp"
+#include "routing/route_definition.hpp"
 #include "routing/routes_in_scope.hpp"
 
 namespace ssbroute::diagnosis {
@@ -390,6 +391,7 @@ std::map<std::string, sql::ServerCheck, std::less<>> server_checks(Estate const&
 }
 
 std::optional<std::string> address_ambiguity(Estate const& estate, ServerId from, Address const& address) {
+    if (is_portless(address)) return "it has no port";
     std::set<std::string> names;
     for (auto const id : estate.index().hosts.ambiguous_servers(from, address))
         names.insert(estate.server(id).name);

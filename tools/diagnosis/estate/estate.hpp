@@ -184,7 +184,8 @@ std::vector<std::size_t> const& conversations_like(Estate const& estate, Convers
 /// How a fix script recognizes each server, by connection name.
 std::map<std::string, sql::ServerCheck, std::less<>> server_checks(Estate const& estate);
 
-/// "it could be A or B", if the address fits several computers and nothing selects one.
+/// Why the address identifies no endpoint: it has no port, or it fits several computers and nothing selects
+/// one.
 std::optional<std::string> address_ambiguity(Estate const& estate, ServerId from, Address const& address);
 
 /// The network addresses of a route: none, one, or two with a mirror.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <fmt/format.h>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -17,6 +18,7 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/host_and_port.hpp"
 #include "model/ascii.hpp"
+#include "routing/route_definition.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -126,6 +128,13 @@ bool is_address_of(TripHop const& at, Address const& address, Address const& oth
         return any_of(hosts.resolve(at.hop.server, other),
                       [&](HostMatch const& two) { return two.has_port && one.server == two.server; });
     });
+}
+
+Address with_port_placeholder(std::string_view host) { return Address(fmt::format("TCP://{}:<port>", host)); }
+
+void ask_for_port(sql::Fix& fix, std::string_view host) {
+    ask_for_value(fix, fmt::format("Fill in the port, often {}. Run this on {}: {}", usual_broker_port, host,
+                                   port_query));
 }
 
 // Changes the address that the hop uses, which can be the mirror address. If the new address is that of the
@@ -258,9 +267,26 @@ sql::Fix correct_address(TripHop const& at) {
     if (link.to && !link.to->has_port) written.port = at.estate.server(link.to->server).port();
     if (written.port && (link.to || written.port != database_engine_port))
         return {change_address(at, tcp_address(written.host, *written.port))};
-    sql::Fix fix{change_address(at, Address(fmt::format("TCP://{}:<port>", written.host)))};
-    ask_for_value(fix, fmt::format("Fill in the port, often {}. Run this on {}: {}", usual_broker_port,
-                                   written.host, port_query));
+    sql::Fix fix{change_address(at, with_port_placeholder(written.host))};
+    ask_for_port(fix, written.host);
+    return fix;
+}
+
+sql::Fix add_ports(Estate const& estate, Site const& table, Route const& route) {
+    sql::Fix fix{sql::AlterRoute{table.database, route, route}};
+    auto const add_port = [&](Address& address) {
+        if (!is_portless(address)) return;
+        auto const host = host_and_port(address.text()).host;
+        std::set<std::optional<int>> ports;
+        for (auto const& match : estate.index().hosts.resolve(table.server, address))
+            ports.insert(estate.server(match.server).port());
+        auto const port = ports.size() == 1 ? *ports.begin() : std::nullopt;
+        address = port ? tcp_address(host, *port) : with_port_placeholder(host);
+        if (!port) ask_for_port(fix, host);
+    };
+    auto& after = std::get<sql::AlterRoute>(fix.change).after;
+    add_port(after.address);
+    if (after.mirror_address) add_port(*after.mirror_address);
     return fix;
 }
 

@@ -26,6 +26,9 @@ std::optional<sql::Fix> follow_move(TripHop const& at);
 /// Corrects the form or the port of the address that the hop uses.
 sql::Fix correct_address(TripHop const& at);
 
+/// Adds the missing ports to the addresses of a route of `table`.
+sql::Fix add_ports(Estate const& estate, Site const& table, Route const& route);
+
 /// ENABLE_BROKER, or NEW_BROKER if the database seems to be a copy of an enabled one.
 sql::Fix enable_broker(Estate const& estate, Site const& site);
 

@@ -147,6 +147,9 @@ constexpr std::array reason_entries = {
                 "identifiers."},
     gap(R::server_ambiguous, Effect::unverifiable, "The input does not show which server is at {0}: {1}.",
         "Give each server its qualified name with --instance, or add --alias {2}=NAME."),
+    gap(R::address_without_port, Effect::unverifiable,
+        "Route {0} leads to {1}, which has no port. The documentation does not say which port is used.",
+        "Add the port of that server's Service Broker endpoint to the address. lint proposes the statement."),
     gap(R::files_may_be_for_server, Effect::unverifiable, "The files for {0} may be meant for this server.",
         "If so, use one name for both in the original input, with --instance or :connect. The warning about "
         "these names has the details."),

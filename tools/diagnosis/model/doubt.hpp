@@ -50,6 +50,7 @@ enum class DoubtReason : std::uint8_t {
     server_may_have_alias,
     server_has_other_identifier,
     server_ambiguous,
+    address_without_port,
     files_may_be_for_server,
     files_may_be_for_two_servers,
     routes_not_given,

@@ -39,13 +39,6 @@ Address tcp_address(std::string_view host, int port) {
     return Address(fmt::format("TCP://{}:{}", host, port));
 }
 
-bool is_portless(std::string_view address) {
-    if (address.ends_with('/')) address.remove_suffix(1);
-    auto const host = host_and_port(address).host;
-    return ascii::equal_without_case(address, "TCP://" + host) &&
-           tcp_address(host, usual_broker_port).is_well_formed();
-}
-
 bool is_loopback_host(std::string_view host) {
     auto const is_host = [&](std::string_view name) { return ascii::equal_without_case(host, name); };
     return std::any_of(loopback_hosts.begin(), loopback_hosts.end(), is_host) || is_host(".") ||

@@ -24,13 +24,6 @@ HostAndPort host_and_port(std::string_view text);
 
 Address tcp_address(std::string_view host, int port);
 
-/// Whether the address would have the documented form if it had a port.
-bool is_portless(std::string_view address);
-
-/// See C-15.
-inline constexpr std::string_view portless_note =
-    "Some servers are reported to accept an address without a port.";
-
 /// One of `loopback_hosts`, or a form that only clients accept: `.`, `(local)` or `::1`.
 bool is_loopback_host(std::string_view host);
 

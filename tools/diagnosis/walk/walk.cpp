@@ -9,6 +9,7 @@
 #include "diagnosis/model/host_and_port.hpp"
 #include "diagnosis/walk/decision_facts.hpp"
 #include "diagnosis/walk/gaps.hpp"
+#include "routing/route_definition.hpp"
 
 namespace ssbroute::diagnosis {
 namespace {
@@ -113,7 +114,10 @@ private:
             hop.ending = connect(hop);
             auto const& route = hop.decision.lookup.route;
             if (hop.ending == Ending::undecided)
-                hop.leave_undecided(doubt_about(DoubtReason::principal_not_given, {route->name}));
+                hop.leave_undecided(is_portless(hop.link->address)
+                                        ? doubt_about(DoubtReason::address_without_port,
+                                                      {route->name, hop.link->address.text()})
+                                        : doubt_about(DoubtReason::principal_not_given, {route->name}));
             if (hop.ending == Ending::passed_on && addresses.size() > 1 &&
                 only_forwards(estate_, hop.link->to->server, walk_.addressee(hop)))
                 hop.leave_undecided(doubt_about(DoubtReason::mirror_is_forwarder,
@@ -224,6 +228,7 @@ private:
         bool const is_down_here = is_endpoint_down(hop.server);
         bool const is_down_there = to && is_endpoint_down(to->server);
         if (to) facts_.read(to->server, &EndpointFacts::port);  // `has_port` depends on it
+        if (is_portless(address)) return is_down_here ? Ending::no_endpoint_here : Ending::undecided;
         if (!address.is_well_formed() || address.text().find('\\') != std::string::npos)
             return Ending::bad_address;
         if (is_down_here) return Ending::no_endpoint_here;

@@ -92,11 +92,18 @@ TEST_F(Walking, StopsAtAForwardingLoop) {
 TEST_F(Walking, ChecksTheAddressOfEachConnection) {
     for (auto const& [address, ending] : {std::pair("TCP://depot:4023", Ending::wrong_port),
                                           {"TCP://absent:1433", Ending::wrong_port},
-                                          {"TCP://depot", Ending::bad_address},
+                                          {"depot:4022", Ending::bad_address},
                                           {"TCP://absent:4022", Ending::unknown_server}}) {
         sales.routes.front().address = Address(address);
         EXPECT_THAT(outward(), ElementsAre(Pair("shop", ending))) << address;
         EXPECT_EQ(trip().is_blocked(), ending != Ending::unknown_server) << address;
+    }
+}
+
+TEST_F(Walking, LeavesAnAddressWithoutAPortUndecided) {
+    for (auto const* address : {"TCP://depot", "TCP://shop", "TCP://absent/"}) {
+        sales.routes.front().address = Address(address);
+        EXPECT_THAT(outward(), ElementsAre(Pair("shop", Ending::undecided))) << address;
     }
 }
 

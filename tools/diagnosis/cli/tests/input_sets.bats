@@ -125,7 +125,7 @@ SQL
 @test "repeated remarks are summarized, and lint counts them all" {
     mkdir repo
     cd repo
-    for n in {1..20}; do echo "USE Sales CREATE ROUTE R$n WITH ADDRESS = 'TCP://host'" >"$n.sql"; done
+    for n in {1..20}; do echo "USE Sales CREATE ROUTE R$n WITH ADDRESS = 'host'" >"$n.sql"; done
     run -1 --separate-stderr ssbroute lint .
     [ "${#stderr_lines[@]}" -eq 3 ]
     [[ $stderr == *"and 17 more like this"* ]]

@@ -13,7 +13,7 @@ faulty() {
 {"databases": [
     {"name": "Sales", "services": ["Stock"], "routes": [
         {"name": "AutoCreatedLocal", "address": "LOCAL"},
-        {"name": "NoPort", "remote_service_name": "Orders", "address": "TCP://host2.example"},
+        {"name": "NoScheme", "remote_service_name": "Orders", "address": "host2.example"},
         {"name": "Old", "remote_service_name": "Lines", "address": "TCP://host3.example:4022",
          "lifetime": "2025-01-01T00:00:00Z"},
         {"name": "Away", "remote_service_name": "Stock", "address": "TCP://host3.example:4022"}]},
@@ -33,7 +33,7 @@ json() { python3 -c 'import json, sys; d = json.load(sys.stdin); print(eval(sys.
 @test "each finding is told with severity, id, place, routes, rules and advice" {
     faulty
     lint faulty.json
-    contains "error port-missing Sales: NoPort" "TCP://host2.example" "[DEFINE-6]" "advice: Use the format TCP://host:port" \
+    contains "error malformed-address Sales: NoScheme" "host2.example" "[DEFINE-6]" "advice: Use the format TCP://host:port" \
         "warning expired-route Sales: Old" "2025-01-01T00:00:00Z" "[EXPIRY-1, expiry-instant]" \
         "note network-route-hides-local-service Sales: Away" "'Stock'" \
         "1 error, 1 warning, 1 note"
@@ -52,13 +52,13 @@ json() { python3 -c 'import json, sys; d = json.load(sys.stdin); print(eval(sys.
     faulty
     lint faulty.json
     [ "$status" -eq 1 ]
-    lint --ignore port-missing faulty.json
+    lint --ignore malformed-address faulty.json
     [ "$status" -eq 0 ]
-    lint --ignore port-missing --fail-on warning faulty.json
+    lint --ignore malformed-address --fail-on warning faulty.json
     [ "$status" -eq 1 ]
-    lint --ignore port-missing --ignore expired-route --fail-on warning faulty.json
+    lint --ignore malformed-address --ignore expired-route --fail-on warning faulty.json
     [ "$status" -eq 0 ]
-    lint --ignore port-missing --ignore expired-route --fail-on note faulty.json
+    lint --ignore malformed-address --ignore expired-route --fail-on note faulty.json
     [ "$status" -eq 1 ]
     sound
     lint --fail-on note sound.json
@@ -68,7 +68,7 @@ json() { python3 -c 'import json, sys; d = json.load(sys.stdin); print(eval(sys.
 @test "--ignore leaves findings out" {
     faulty
     lint --ignore expired-route faulty.json
-    contains port-missing network-route-hides-local-service
+    contains malformed-address network-route-hides-local-service
     [[ $output != *expired-route* ]]
     refused "--ignore expired: no diagnostic has this id" ssbroute lint --ignore expired faulty.json
     refused "--ignore invalid-input: problems in the input cannot be ignored" ssbroute lint --ignore invalid-input faulty.json
@@ -91,8 +91,8 @@ print("\n".join(json.load(open(sys.argv[1]))["$defs"]["finding"]["properties"]["
     faulty
     lint --format json faulty.json
     [ "$status" -eq 1 ]
-    [ "$(json "[f['id'] for f in d['findings']]")" = "['port-missing', 'expired-route', 'network-route-hides-local-service']" ]
-    [ "$(json "d['findings'][0]['routes']")" = "[{'instance': '(local)', 'database': 'Sales', 'route': 'NoPort'}]" ]
+    [ "$(json "[f['id'] for f in d['findings']]")" = "['malformed-address', 'expired-route', 'network-route-hides-local-service']" ]
+    [ "$(json "d['findings'][0]['routes']")" = "[{'instance': '(local)', 'database': 'Sales', 'route': 'NoScheme'}]" ]
     [ "$(json "d['reported']")" = "[]" ]
 }
 
@@ -138,12 +138,12 @@ JSON
 @test "what the server would refuse is told as a remark, and counts" {
     cat >refused.sql <<'SQL'
 USE Sales
-CREATE ROUTE R WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://host2.example'
+CREATE ROUTE R WITH SERVICE_NAME = 'Orders', ADDRESS = 'host2.example'
 SQL
     lint refused.sql
     [ "$status" -eq 1 ]
     [[ $stderr == *"refused.sql:2:"*"9744"* ]]
-    [[ $output != *port-missing* ]]
+    [[ $output != *malformed-address* ]]
     lint --format json refused.sql
     [ "$status" -eq 1 ]
     [ -z "$stderr" ]
@@ -175,10 +175,53 @@ SQL
 @test "--lenient takes it, and finds it" {
     cat >refused.sql <<'SQL'
 USE Sales
-CREATE ROUTE R WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://host2.example'
+CREATE ROUTE R WITH SERVICE_NAME = 'Orders', ADDRESS = 'host2.example'
 SQL
     lint --lenient refused.sql
-    contains "error port-missing Sales: R"
+    contains "error malformed-address Sales: R"
+}
+
+# portless ADDRESS: two servers that work if the route ToStock has the right address.
+portless() {
+    cat >portless.sql <<SQL
+:connect sales
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 4022) FOR SERVICE_BROKER;
+USE Sales;
+CREATE SERVICE Orders ON QUEUE OrderQueue;
+CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock', ADDRESS = '$1';
+DECLARE @dialog uniqueidentifier;
+BEGIN DIALOG @dialog FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;
+SEND ON CONVERSATION @dialog;
+GO
+:connect parts
+CREATE ENDPOINT Broker STATE = STARTED AS TCP (LISTENER_PORT = 5022) FOR SERVICE_BROKER;
+USE Parts;
+CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT]);
+CREATE ROUTE ToOrders WITH SERVICE_NAME = 'Orders', ADDRESS = 'TCP://sales:4022';
+SQL
+}
+
+@test "a route without a port exists, and gets a warning with the endpoint's port or a placeholder" {
+    portless TCP://parts
+    lint portless.sql
+    [ "$status" -eq 0 ]
+    contains "warning port-missing" "ALTER ROUTE ToStock WITH ADDRESS = 'TCP://parts:5022'" "1 warning"
+    portless TCP://elsewhere/
+    lint portless.sql
+    contains "warning port-missing" "TCP://elsewhere:<port>" "sys.tcp_endpoints"
+}
+
+@test "no command follows a route without a port, or calls it blocked" {
+    portless TCP://parts
+    run ssbroute where --json portless.sql
+    contains '"verdict":"cannot-tell"' "TCP://parts, which has no port"
+    run -2 ssbroute trace-route --from sales/Sales --to Stock portless.sql
+    contains "has no port"
+    run -2 ssbroute simulate portless.sql
+    contains "has no port"
+    portless TCP://parts:5022
+    run -0 ssbroute where --json portless.sql
+    contains '"verdict":"arrives"'
 }
 
 @test "an identifier that a script cannot confirm is only a note" {
@@ -298,18 +341,17 @@ END
     [[ $output != *"brackets are"* ]]
 }
 
-@test "only an address that lacks nothing but its port is said to be accepted by some servers" {
-    local address file notes
+@test "only an address that lacks nothing but its port is accepted, in an export or a script" {
+    local address file is_malformed
     for address in TCP://parts tcp://parts/ TCP://parts,4022 'TCP://parts\one' parts; do
-        case $address in *//parts | */) notes=1 ;; *) notes=0 ;; esac
+        case $address in *//parts | */) is_malformed=0 ;; *) is_malformed=1 ;; esac
         printf '%s\n' database_name\;name\;remote_service_name\;broker_instance\;address "Sales;Out;Stock;NULL;$address" >routes.csv
         echo "USE Sales CREATE ROUTE Out WITH SERVICE_NAME = 'Stock', ADDRESS = '$address'" >routes.sql
         for file in routes.csv routes.sql; do
-            run -1 ssbroute lint "$file"
-            [[ $output != *'would reject'* ]]
-            [ "$(grep -c 'reported to accept' <<<"$output")" -eq "$notes" ]
+            run "-$is_malformed" ssbroute lint "$file"
+            [ "$(grep -c 'warning port-missing' <<<"$output")" -ne "$is_malformed" ]
             run -0 ssbroute where --from Sales --to Stock "$file"
-            [ "$(grep -c 'reported to accept' <<<"$output")" -eq "$notes" ]
+            [ "$(grep -c 'cannot tell.*has no port' <<<"$output")" -ne "$is_malformed" ]
         done
     done
 }

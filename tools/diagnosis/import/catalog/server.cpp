@@ -64,13 +64,8 @@ std::string as_message(Refusal const& refusal) {
 std::vector<std::string> definition_errors(std::vector<Refusal> const& refused,
                                            RouteDefinition const& definition, UtcTime now) {
     std::vector<std::string> messages;
-    for (auto const& refusal : refused) {
-        messages.push_back(as_message(refusal));
-        if (refusal.rule == DefinitionRule::define_6 &&
-            (diagnosis::is_portless(definition.address.value_or("")) ||
-             diagnosis::is_portless(definition.mirror_address.value_or(""))))
-            messages.back() += fmt::format(". {}", diagnosis::portless_note);
-    }
+    messages.reserve(refused.size());
+    for (auto const& refusal : refused) messages.push_back(as_message(refusal));
     // The definition alone cannot tell: it depends on the clock.
     if (definition.lifetime && !later(now, *definition.lifetime))
         messages.push_back(

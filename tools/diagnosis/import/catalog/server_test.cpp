@@ -317,7 +317,7 @@ INSTANTIATE_TEST_SUITE_P(
                  .broker_instance = test::guid_1,
                  .address = "LOCAL",
                  .mirror_address = "TCP://b.example:4022"}},
-        Refused{"message 9744: DEFINE-6: ", {.address = "TCP://a.example"}},
+        Refused{"message 9744: DEFINE-6: ", {.address = "a.example"}},
         Refused{"message 9745: DEFINE-7: ", {.service_name = "Orders", .address = "TRANSPORT"}},
         Refused{"message 9746: DEFINE-8: ", {.lifetime = 0, .address = address}},
         Refused{"message 9747: DEFINE-9: ",
