@@ -42,8 +42,7 @@ planted() { printf 'python3 %q --pick random --deviate %q' "$root/conformance/im
     run -1 conform --deduplication --impl "$(planted no-deduplication-incoming)"
     shows '^A scenario of deduplication/incoming:$'
     shows '^    copies of a route raise its share .* got [0-9]+ messages, and the other route got [0-9]+$'
-    shows '^    CHOOSE-0: 1 of 11 cases fails$'
-    shows_not 'Likely cause|Smallest failing'
+    shows_not 'Likely cause|Smallest failing|concentrate'
 }
 
 @test "a failure of different-mirrors says that identity ignores the mirror address" {

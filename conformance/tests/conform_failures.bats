@@ -5,8 +5,8 @@ load conform
 
 reports=(--report junit=r.xml --report tap=r.tap)
 
-# A router that ignores lifetimes, on the cases about them.
-run_with_bug() { conform --impl "$router --deviate expiry-ignored" --filter '*rules/expiry/outgoing-earlier-*' "$@"; }
+# A router that ignores lifetimes, on the cases about them, and on others so that their rule stands out.
+run_with_bug() { conform --impl "$router --deviate expiry-ignored" --filter '*rules/expiry/outgoing-earlier-*' --filter 'examples/2-*' "$@"; }
 
 # Writes the text of each failure in r.xml to failures/NUMBER, and lists their ids in failures/ids.
 split_failures() {
