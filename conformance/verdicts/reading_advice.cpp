@@ -13,7 +13,22 @@ ReadingAdvice::ReadingAdvice(OutcomeJudge const& judge)
 
 void ReadingAdvice::add(Scenario const& scenario, Outcome const& outcome, OutcomeVerdict const& verdict) {
     if (verdict.kind == OutcomeVerdict::Kind::not_permitted) return;
-    // One exploration shows that most records have the same verdict under all answers that can still change.
+    if (verdict.passed() && !may_fail(scenario, outcome)) return;
+    auto evidence = Expectation(scenario, judge_.conventions).evidence(OneOutcome{outcome});
+    if (!evidence) return;
+    if (!verdict.passed()) {
+        ++contested_[std::move(*evidence)];
+        return;
+    }
+    for (auto const& reading : decision_readings)
+        if (evidence->rules_out(PartialProfile::reversing(reading.mask, current_))) needed_ |= reading.mask;
+    passing_.insert(std::move(*evidence));
+}
+
+void ReadingAdvice::add_unknown_record() { needed_ = fully_declared({}).fixed; }
+
+// One exploration shows that most records pass under all answers that can still change.
+bool ReadingAdvice::may_fail(Scenario const& scenario, Outcome const& outcome) {
     Answers changeable = 0;
     bool has_other_outcome = false;
     RoutingProcess process(scenario);
@@ -25,19 +40,8 @@ void ReadingAdvice::add(Scenario const& scenario, Outcome const& outcome, Outcom
             changeable |= changed | readings_of_tolerance(scenario.instance(), taken.outcome);
             has_other_outcome = has_other_outcome || taken.outcome != outcome;
         });
-    // Beyond the limits, nothing shows that the record passes under other answers.
-    if (!explored) needed_ = fully_declared({}).fixed;
-    if ((changeable & ~needed_) == 0 || !has_other_outcome) return;
-
-    auto evidence = Expectation(scenario, judge_.conventions).evidence(OneOutcome{outcome});
-    if (!evidence) return;
-    if (!verdict.passed()) {
-        ++contested_[std::move(*evidence)];
-        return;
-    }
-    for (auto const& reading : decision_readings)
-        if (evidence->rules_out(PartialProfile::reversing(reading.mask, current_))) needed_ |= reading.mask;
-    passing_.insert(std::move(*evidence));
+    if (!explored) add_unknown_record();
+    return (changeable & ~needed_) != 0 && has_other_outcome;
 }
 
 AdvisedReadings ReadingAdvice::best() const {

@@ -23,11 +23,15 @@ public:
 
     /// `verdict` is the judge's verdict on this record.
     void add(Scenario const& scenario, Outcome const& outcome, OutcomeVerdict const& verdict);
+    /// For a passing record that could not be examined. It may fail under any change, so none is advised.
+    void add_unknown_record();
 
     /// The fewest changes that let the most contested records pass, while every passing record still passes.
     [[nodiscard]] AdvisedReadings best() const;
 
 private:
+    bool may_fail(Scenario const& scenario, Outcome const& outcome);
+
     OutcomeJudge judge_;
     Answers current_;
     /// The readings whose current answer some passing record needs.

@@ -25,6 +25,8 @@ void append(std::string& text, char32_t letter) {
 }
 
 std::size_t utf_16_length(std::string_view utf_8) {
+    if (std::all_of(utf_8.begin(), utf_8.end(), [](unsigned char byte) { return byte < 0x80; }))
+        return utf_8.size();
     auto const letters = letters_of(utf_8);
     auto const is_pair = [](char32_t letter) { return letter >= 0x10000 && letter < stray_byte; };
     return letters.size() + static_cast<std::size_t>(std::count_if(letters.begin(), letters.end(), is_pair));

@@ -1,6 +1,8 @@
 #include "cli/commands/check_decisions.hpp"
 
 #include <algorithm>
+#include <filesystem>
+#include <system_error>
 
 #include "cli/options/question_options.hpp"
 #include "cli/text/decision_log_report.hpp"
@@ -26,6 +28,8 @@ void check_log(std::string const& path, conformance::OutcomeJudge const& checker
     auto const stream = formats::open_input(path);
     if (!stream) return report.add_file_error(stream.error(), ExitStatus::unusable);
     formats::LineReader lines(**stream);
+    std::error_code ignored;
+    bool const is_regular_file = path != "-" && std::filesystem::is_regular_file(path, ignored);
     bool has_decision = false;
     bool has_layout_error = false;
     bool is_fragment = false;
@@ -41,7 +45,7 @@ void check_log(std::string const& path, conformance::OutcomeJudge const& checker
         auto const verdict = record.decision.and_then([&](formats::LoggedDecision const& decision) {
             return checker.verdict(decision.scenario, decision.outcome);
         });
-        report.add({path, line->number, record, verdict, is_fragment});
+        report.add({path, line->number, record, verdict, is_fragment, is_regular_file});
         if (!report.is_writable()) return;
     }
     if (lines.error())

@@ -52,6 +52,29 @@ record() { printf '{%s"scenario": %s, "outcome": %s}\n' "${3:+$3, }" "$(tr '\n' 
     done
 }
 
+@test "an earlier passing record limits the advice, from another file, standard input or a pipe" {
+    record absent.json "$drop" >passing
+    record absent.json "$delay" >contested
+    run -1 ssbroute check-decisions contested
+    contains "1 contested record would pass with"
+    for first in passing - <(cat passing); do
+        run -1 ssbroute check-decisions "$first" contested <passing
+        contains "1 contested record needs a reading under which other records may fail" "1 passed"
+    done
+}
+
+@test "no reading is advised if a log is truncated during the run" {
+    record send.json '{"outcome": "send", "address": "TCP://host2.example:4022"}' >log
+    record absent.json "$delay" >contested
+    run -1 ssbroute check-decisions log contested
+    contains "1 contested record would pass with"
+    # Opening the pipe waits until the program has read the log.
+    mkfifo pipe
+    { : >log; cat contested; } >pipe 3>&- &
+    run -1 ssbroute check-decisions log pipe
+    contains "1 contested record needs a reading under which other records may fail" "1 passed"
+}
+
 @test "the advice is the reading under which the whole log passes" {
     echo '{"message": {"origin_database": "A", "to_service_name": "S"}, "instance": {"addresses": ["TCP://own:1"], "databases": [
         {"name": "msdb"}, {"name": "B", "services": ["S"]}, {"name": "A", "routes": [{"name": "R", "remote_service_name": "S",

@@ -7,6 +7,8 @@
 #include <string_view>
 #include <utility>
 
+#include "io/files.hpp"
+#include "io/line_reader.hpp"
 #include "text/phrases.hpp"
 #include "text/utf_8.hpp"
 
@@ -52,12 +54,32 @@ void DecisionLogReport::count(JudgedRecord const& judged) {
     // Only the text has a summary.
     if (as_json_ || !judged.verdict) return;
     auto const& decision = *judged.record.decision;
-    advice_.add(decision.scenario, decision.outcome, *judged.verdict);
+    if (contested_ > 0 || !judged.can_be_read_again)
+        advice_.add(decision.scenario, decision.outcome, *judged.verdict);
+    else if (judged.verdict->passed())
+        postponed_[judged.path] = std::max(postponed_[judged.path], judged.line);
     if (!judged.verdict->passed() && !conformance::convention_in(decision.scenario).empty())
         ++optional_failures_;
 }
 
+void DecisionLogReport::add_postponed_records(std::string const& path, std::uint64_t last_line) {
+    auto const stream = formats::open_input(path);
+    if (!stream) return advice_.add_unknown_record();
+    formats::LineReader lines(**stream);
+    while (auto const* line = lines.next()) {
+        if (auto const decision = formats::read_decision_record(*line).decision)
+            if (auto const verdict = judge_.verdict(decision->scenario, decision->outcome);
+                verdict && verdict->passed())
+                advice_.add(decision->scenario, decision->outcome, *verdict);
+        if (line->number >= last_line) return;
+    }
+    // The file has been truncated since.
+    advice_.add_unknown_record();
+}
+
 void DecisionLogReport::print_advice() {
+    if (contested_ == 0) return;
+    for (auto const& [path, last_line] : postponed_) add_postponed_records(path, last_line);
     auto const advised = advice_.best();
     if (advised.records > 0)
         output_.line(fmt::format("{} would pass with {}", counted(advised.records, "contested record"),

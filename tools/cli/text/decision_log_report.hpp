@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
@@ -24,6 +25,7 @@ struct JudgedRecord {
     Expected<conformance::OutcomeVerdict> const& verdict;
     /// Whether an error about the whole file already explains why this line is invalid.
     bool is_fragment = false;
+    bool can_be_read_again = false;
 };
 
 class DecisionLogReport {
@@ -40,6 +42,7 @@ public:
 
 private:
     void count(JudgedRecord const& judged);
+    void add_postponed_records(std::string const& path, std::uint64_t last_line);
     void print_advice();
     void print_diagnostic(Error const& diagnostic);
     void note_zero_values(JudgedRecord const& judged);
@@ -50,6 +53,9 @@ private:
 
     conformance::OutcomeJudge judge_;
     conformance::ReadingAdvice advice_;
+    /// For each file, the last line that passed before any record was contested. Only a contested record
+    /// needs advice, so a log that passes is not examined under other readings.
+    std::map<std::string, std::uint64_t> postponed_;
     bool as_json_;
     bool is_on_terminal_ = is_interactive(stdout);
     Output output_;
