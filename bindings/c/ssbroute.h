@@ -128,7 +128,8 @@ SSBROUTE_API ssbroute_result* ssbroute_import_sql_files(ssbroute_file const* fil
 
 /*
  * Returns {"text", "left_out"}: a script that recreates the configuration, and what T-SQL cannot express.
- * For a test copy, set the option "keep_hosts" to false, which replaces the hosts in route addresses.
+ * It replaces the hosts in route addresses and leaves out TRANSPORT routes, so that a test copy cannot reach
+ * the original servers. Set the option "keep_hosts" to true to keep both.
  */
 SSBROUTE_API ssbroute_result* ssbroute_emit_sql(char const* text, size_t text_size, char const* options,
                                                 size_t options_size);

@@ -253,7 +253,10 @@ export function importSql(input: string | InputFile[], options?: ImportOptions):
 export type Tables = Import | Instance | string | InputFile[];
 
 export interface EmitOptions extends ReadOptions {
-    /** True by default. False replaces the hosts in route addresses, so that a test copy cannot reach the original servers. */
+    /**
+     * Keeps the hosts in route addresses, and TRANSPORT routes.
+     * False by default, so that a test copy cannot reach the original servers.
+     */
     keep_hosts?: boolean | null;
 }
 

@@ -28,7 +28,7 @@ for (const format of ['svg', 'mmd', 'dot']) {
 test('the other functions take files too', () => {
     assert.deepEqual(importSql(files, { now }), JSON.parse(printed('import')));
     assert.deepEqual(lint(files, { now }), JSON.parse(printed('lint', '--format', 'json')));
-    assert.equal(emitSql(files, { now, keep_hosts: false }).text, printed('import', '--emit', 'tsql'));
+    assert.equal(emitSql(files, { now }).text, printed('import', '--emit', 'tsql'));
 });
 
 test('text, UTF-16 bytes and an ArrayBuffer give the same result', () => {

@@ -36,7 +36,7 @@ for (const file of files) {
     });
 
     test(`write ${file} anew`, () =>
-        assert.equal(emitSql(imported, { now }).text, printed('import', '--emit', 'tsql', '--keep-hosts', file)));
+        assert.equal(emitSql(imported, { now, keep_hosts: true }).text, printed('import', '--emit', 'tsql', '--keep-hosts', file)));
 }
 
 test('a message that does not arrive comes with its cause and repair', () => {

@@ -59,7 +59,7 @@ Expected<std::string> emit_sql(Input const& input, std::string_view options) {
     if (!value) return tl::unexpected(value.error());
     ObjectReader reader(*value, {"now", "database", "variables", "lenient", "database_for", "keep_hosts"});
     auto const reading = read_import_options(reader);
-    formats::RouteHosts const hosts{.keeps_others = reader.flag("keep_hosts", true)};
+    formats::RouteHosts const hosts{.keeps_others = reader.flag("keep_hosts", false)};
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
     return import_input(input, reading).map([&](formats::Import const& import) {

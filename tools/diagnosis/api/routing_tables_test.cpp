@@ -69,14 +69,14 @@ TEST(EmitSql, WritesAScriptThatGivesTheSameInstance) {
     EXPECT_EQ(database_of(imported(script["text"], at_new_year)), database_of(import));
 }
 
-TEST(EmitSql, ReplacesHostsOnlyOnRequest) {
+TEST(EmitSql, KeepsHostsOnlyOnRequest) {
     auto const has_host = [](std::string_view options) {
         std::string const tables =
             R"({"databases": [{"name": "msdb", "routes": [{"name": "R", "address": "TCP://far:4022"}]}]})";
         return emit_sql({{.content = tables}}, options).value().find("TCP://far:4022") != std::string::npos;
     };
-    EXPECT_TRUE(has_host("{}"));
-    EXPECT_FALSE(has_host(R"({"keep_hosts": false})"));
+    EXPECT_FALSE(has_host("{}"));
+    EXPECT_TRUE(has_host(R"({"keep_hosts": true})"));
 }
 
 TEST(EmitSql, TellsWhatIsLeftOut) {

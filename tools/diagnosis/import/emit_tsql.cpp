@@ -74,6 +74,12 @@ public:
         return route;
     }
 
+    // TRANSPORT takes the host from a service name, where it cannot be replaced.
+    [[nodiscard]] bool must_omit(Route const& route) const {
+        return !hosts_.keeps_others && (route.address.is_transport() ||
+                                        (route.mirror_address && route.mirror_address->is_transport()));
+    }
+
     // A sentence for each host that got a name that does not resolve.
     [[nodiscard]] std::vector<std::string> const& remarks() const { return remarks_; }
 
@@ -282,6 +288,10 @@ void InstanceWriter::write_routes(Database const& database) {
 
 void InstanceWriter::write_route(sql::CreateRoute const& change) {
     auto const& route = change.route;
+    if (hosts_.must_omit(route))
+        return leave_out(
+            fmt::format("route '{}' of database '{}' uses TRANSPORT, which can reach the original servers",
+                        route.name, change.database));
     if (route.lifetime && *route.lifetime < now_.after_seconds(1))
         return leave_out(fmt::format("route '{}' {} at {}", route.name,
                                      *route.lifetime > now_ ? "expires within a second," : "expired",

@@ -22,7 +22,7 @@ struct TsqlScript {
 };
 
 /// The hosts that the routes of a copy lead to. Any other host becomes a name that does not resolve, so that
-/// a test server cannot send messages to production.
+/// a test server cannot send messages to production. For the same reason, TRANSPORT routes are left out.
 struct RouteHosts {
     /// By original host.
     std::map<std::string, std::string, LessWithoutCase> replacements = {};

@@ -190,13 +190,20 @@ std::vector<std::string> copied_addresses(RouteHosts const& hosts) {
 TEST(WriteTsql, ReplacesEveryRouteHostUnlessAsked) {
     EXPECT_THAT(copied_addresses({}),
                 testing::ElementsAre("LOCAL", "TCP://host1.invalid:4022", "tcp://host2.invalid:5022/x",
-                                     "TCP://host1.invalid:1", "TRANSPORT", "TCP://host3.invalid"));
+                                     "TCP://host1.invalid:1", "TCP://host3.invalid"));
     EXPECT_THAT(copied_addresses({{{"Live.Example", "lab"}}}),
                 testing::ElementsAre("LOCAL", "TCP://lab:4022", "tcp://host1.invalid:5022/x", "TCP://lab:1",
-                                     "TRANSPORT", "TCP://host2.invalid"));
+                                     "TCP://host2.invalid"));
     EXPECT_THAT(copied_addresses({{{"live.example", "lab"}}, true}),
                 testing::ElementsAre("LOCAL", "TCP://lab:4022", "tcp://[::1]:5022/x", "TCP://lab:1",
                                      "TRANSPORT", "TCP://10.0.0.9"));
+}
+
+TEST(WriteTsql, ListsATransportRouteAsLeftOut) {
+    auto const source = import_script("USE msdb CREATE ROUTE Anywhere WITH ADDRESS = 'transport'").instances;
+    auto const script = write_tsql(source, now);
+    EXPECT_THAT(script.left_out, testing::Contains(HasSubstr("route 'Anywhere' of database 'msdb'")));
+    EXPECT_THAT(script.text, Not(HasSubstr("CREATE ROUTE")));
 }
 
 TEST(WriteTsql, GrowsLinearlyWithTheServers) {
