@@ -157,6 +157,8 @@ private:
 
     void read_import(pugi::xml_node import) {
         std::string const written = import.attribute("Project").value();
+        if (!is_computable(written))
+            return report_missing(import, written, "its path has a function or an undefined property");
         auto const relative_path = import_path(import, written);
         auto const pattern = paths::beside(source_.name, relative_path);
         auto const condition = ascii::lower(import.attribute("Condition").value());
@@ -176,9 +178,7 @@ private:
             auto const source = files_.read(path);
             if (!source && is_optional && files_.matching(path) == std::vector<std::string>()) continue;
             if (!source) {
-                warn(import, fmt::format("cannot read {}, which the project imports: {}", path,
-                                         source.error().message));
-                result_.doubted_files.emplace(path, Doubt{place_of(import), "a missing import"});
+                report_missing(import, path, source.error().message);
                 continue;
             }
             result_.imports.push_back(path);
@@ -187,8 +187,22 @@ private:
         }
     }
 
+    void report_missing(pugi::xml_node import, std::string const& path, std::string_view reason) {
+        warn(import, fmt::format("cannot read {}, which the project imports: {}", path, reason));
+        result_.doubted_files.emplace(path, Doubt{place_of(import), "a missing import"});
+    }
+
     void warn(pugi::xml_node node, std::string message) {
         result_.reported.push_back({place_of(node), Severity::warning, std::move(message)});
+    }
+
+    // Whether `expand` knows the value of each `$(...)`.
+    [[nodiscard]] bool is_computable(std::string_view text) const {
+        for (auto at = text.find("$("); at != std::string_view::npos; at = text.find("$(", at + 2)) {
+            auto const name = text.substr(at + 2, text.find(')', at) - at - 2);
+            if (!result_.properties.contains(name) || uncomputable_.contains(name)) return false;
+        }
+        return true;
     }
 
     // Replaces `$(Name)`. An undefined property is empty.
@@ -261,6 +275,10 @@ private:
             result_.doubted_properties.erase(property.name());
             if (auto doubt = doubt_on(property))
                 result_.doubted_properties.emplace(property.name(), std::move(*doubt));
+            if (is_computable(property.child_value()))
+                uncomputable_.erase(property.name());
+            else
+                uncomputable_.emplace(property.name());
             result_.properties[property.name()] = {expand(property.child_value()), place_of(property)};
         }
     }
@@ -362,8 +380,9 @@ private:
     std::deque<BuildFile> build_files_;
     std::map<pugi::xml_node, BuildFile const*> by_root_;
     std::set<std::string> seen_;
-    std::vector<pugi::xml_node> deferred_;  // for the second pass
-    std::map<std::string, Items> items_;    // by item type
+    std::set<std::string, LessWithoutCase> uncomputable_;  // properties
+    std::vector<pugi::xml_node> deferred_;                 // for the second pass
+    std::map<std::string, Items> items_;                   // by item type
     ProjectFile result_;
     std::optional<Error> fault_;
 };

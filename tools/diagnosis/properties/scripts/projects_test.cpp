@@ -114,5 +114,23 @@ TEST(ProjectImport, ThatIsMissingPutsTheDatabaseInDoubt) {
         EXPECT_EQ(verdicts_of(project(enabled + element)), "+") << element;
 }
 
+TEST(ProjectImport, WhosePathCannotBeComputedIsMissingEvenUnderExists) {
+    auto const optional = [](std::string const& path) {
+        return R"(<Import Project=")" + path + R"(" Condition="Exists(')" + path + R"x(')" />)x";
+    };
+    auto const properties = enabled +
+                            "<PropertyGroup><Known>build</Known><Empty /><Derived>$(Unset)</Derived>"
+                            "<Reset>$(Unset)</Reset><Reset>$(Known)</Reset></PropertyGroup>";
+    for (auto const* path : {"$(Unset)/a.props", "$([System.IO.Path]::GetTempPath())a.props",
+                             "$(Known.Trim())/a.props", "$(Known)/$(derived)a.props"}) {
+        auto const files = project(properties + optional(path));
+        EXPECT_EQ(verdicts_of(files), "?") << path;
+        EXPECT_THAT(import_of(files).reported,
+                    testing::Contains(testing::Field(&formats::Reported::message, testing::HasSubstr(path))));
+    }
+    for (auto const* path : {"$(known)/a.props", "$(Empty)a.props", "$(Reset)/a.props"})
+        EXPECT_EQ(verdicts_of(project(properties + optional(path))), "+") << path;
+}
+
 }  // namespace
 }  // namespace ssbroute::scripts::projects
