@@ -35,6 +35,8 @@ struct EnableBroker {
 
 struct NewBroker {
     std::string database;
+    /// The identifier to replace.
+    BrokerIdentifier before;
 };
 
 struct CreateEndpoint {

@@ -15,6 +15,10 @@ namespace {
 
 bool has_stand_in(Route const& route) { return route.broker_instance && is_stand_in(*route.broker_instance); }
 
+std::string identifier_literal(BrokerIdentifier const& identifier) {
+    return is_stand_in(identifier) ? "<service_broker_guid>" : tsql_string(identifier.text());
+}
+
 // Rounded down, and clamped to the range of LIFETIME.
 std::int64_t seconds_until(UtcTime expiry, UtcTime now) {
     auto seconds = expiry.unix_seconds() - now.unix_seconds();
@@ -29,9 +33,7 @@ std::string route_options(Route const& route, Route const* before, UtcTime now) 
     if (route.remote_service_name && is_new(&Route::remote_service_name))
         options.push_back("SERVICE_NAME = " + tsql_string(route.remote_service_name->text()));
     if (route.broker_instance && is_new(&Route::broker_instance))
-        options.push_back("BROKER_INSTANCE = " + (has_stand_in(route)
-                                                      ? "<service_broker_guid>"
-                                                      : tsql_string(route.broker_instance->text())));
+        options.push_back("BROKER_INSTANCE = " + identifier_literal(*route.broker_instance));
     if (route.lifetime && is_new(&Route::lifetime))
         options.push_back(fmt::format("LIFETIME = {}", seconds_until(*route.lifetime, now)));
     bool const sets_mirror = route.mirror_address && is_new(&Route::mirror_address);
@@ -188,6 +190,12 @@ std::string guard(Change const& change) {
                     "NOT EXISTS (SELECT * FROM sys.databases WHERE name = {} AND is_broker_enabled = 1)",
                     tsql_string(one.database));
             },
+            // A second run would discard the messages that were sent after the first.
+            [](NewBroker const& one) {
+                return fmt::format(
+                    "EXISTS (SELECT * FROM sys.databases WHERE name = {} AND service_broker_guid = {})",
+                    tsql_string(one.database), identifier_literal(one.before));
+            },
             [](CreateEndpoint const&) { return std::string(has_no_endpoint); },
             [](AddContract const& one) {
                 return fmt::format(
@@ -212,6 +220,7 @@ bool has_placeholder(Change const& change) {
                                        (one.before.broker_instance != one.after.broker_instance ||
                                         removes_an_option(one.before, one.after));
                             },
+                            [](NewBroker const& one) { return is_stand_in(one.before); },
                             [](CreateMasterKey const&) { return true; },
                             [](ChangeOwner const&) { return true; }, [](auto const&) { return false; }},
                       change);

@@ -307,7 +307,7 @@ sql::Fix enable_broker(Estate const& estate, Site const& site) {
                           site_name(estate, *duplicate)));
         return fix;
     }
-    return {.change = sql::NewBroker{site.database},
+    return {.change = sql::NewBroker{site.database, *estate.database(site).service_broker_guid},
             .note =
                 "Warning: this discards all conversations and waiting messages of the database, and lets it "
                 "receive messages meant for the original. Routes to it need its new identifier.",

@@ -132,6 +132,46 @@ TEST(FixScript, StopsAtTheFirstError) {
     }
 }
 
+// Removes the comment markers before the statements that begin with these words.
+std::string uncommented(std::string script, std::vector<std::string> const& beginnings) {
+    for (auto const& one : beginnings) script.erase(script.find("-- " + one), 3);
+    return script;
+}
+
+TEST(FixScript, StopsAtTheFirstErrorInUncommentedStatements) {
+    auto const script = script_for({EnableForwarding{"Other"}, EnableBroker{"Sales"}}, Grade::your_decision);
+    EXPECT_THAT(script, HasSubstr("BEGIN TRY\n    SET NOCOUNT ON;"));
+    auto const before = tables(run({broken}));
+    EXPECT_NE(tables(run({broken, uncommented(script, {"    ALTER DATABASE"})})), before);
+    EXPECT_EQ(tables(run({broken, uncommented(script, {"ALTER ENDPOINT", "    ALTER DATABASE"})})), before);
+}
+
+TEST(FixScript, RenewsOnlyTheIdentifierThatWasDiagnosed) {
+    std::string const diagnosed = "11111111-2222-3333-4444-555555555555";
+    auto const script = script_for({NewBroker{"Sales", BrokerIdentifier(diagnosed)}});
+    auto const is_renewed = [&](std::string const& current) {
+        auto const exported = "name,service_broker_guid,is_broker_enabled\nSales," + current + ",0\n";
+        auto const result = formats::import({{"a", {{"d.csv", exported}, {"f.sql", script}}}}, {.now = now});
+        return result.value().instances.front().instance.database("Sales")->broker == Broker::enabled;
+    };
+    EXPECT_TRUE(is_renewed(diagnosed));
+    EXPECT_FALSE(is_renewed("99999999-2222-3333-4444-555555555555"));
+}
+
+TEST(FixScript, AppliesOnlyToAnExportOfItsServer) {
+    auto const is_applied = [](std::string const& exported) {
+        auto saved = run({broken});
+        saved.instances.front().background.facts.server_name = {exported, {"e.json"}};
+        auto const result = formats::import({{"a",
+                                              {{"e.json", formats::write_import(saved).dump()},
+                                               {"f.sql", script_for({EnableBroker{"Sales"}})}}}},
+                                            {.now = now});
+        return result.value().instances.front().instance.database("Sales")->broker == Broker::enabled;
+    };
+    EXPECT_TRUE(is_applied("A"));
+    EXPECT_FALSE(is_applied("A\\B"));
+}
+
 TEST(FixScript, ExecutesNothingIfTheSqlcmdCheckFails) {
     auto script = script_for(repairs(), Grade::verified, true);
     for (auto const* command : {":on error", ":connect"}) script.insert(script.find(command), "-- ");

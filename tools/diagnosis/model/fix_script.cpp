@@ -65,7 +65,7 @@ void write_change(Script& script, Change const& change, UtcTime now) {
         script.add_if(has_no_endpoint, "RAISERROR (N'This server has no Service Broker endpoint.', 16, 1);");
     script.add_if(guard(change), statement(change, now));
     auto const reverse = undo(change, now);
-    if (reverse.empty()) return script.comment("This cannot be undone. Run it only once.");
+    if (reverse.empty()) return script.comment("This cannot be undone.");
     script.comment("Undo:");
     script.commented_out([&] { script.add(reverse); });
 }
@@ -90,13 +90,14 @@ void write_check(Script& script, ServerCheck const& check) {
 }
 
 void write_batch(Script& script, ServerPart const& part, UtcTime now) {
-    bool const has_statements = std::any_of(part.steps.begin(), part.steps.end(), executes);
-    if (has_statements) script.begin_try();
+    script.begin_try();
+    if (std::none_of(part.steps.begin(), part.steps.end(), executes))
+        script.add("SET NOCOUNT ON;  -- an empty TRY block does not compile");
     for (auto const* step : part.steps) {
         if (step != part.steps.front()) script.blank_line();
         write_step(script, *step, now);
     }
-    if (has_statements) script.end_try();
+    script.end_try();
     script.end_batch();
 }
 
