@@ -676,6 +676,23 @@ std::string Importer::cleanup_advice(Place const& place) const {
                : "; if it is cleanup code, comment it out";
 }
 
+// A dialog that a script begins itself has been sent by the time that a later statement drops its service or
+// its database. Returns that statement, unless the service may have been created again.
+std::optional<Place> removal_of_sender(Server& server, ImportedMessage const& message,
+                                       SendingStatement const& sender) {
+    auto const& database = *message.message.origin_database;
+    auto const service = message.from_service_name ? message.from_service_name->text() : "";
+    if (server.has_service(database, service) ||
+        server.is_object_in_doubt({Aspect::service, Action::removes, database, service}))
+        return std::nullopt;
+    if (auto const* drop = server.last_drop(database); drop != nullptr && drop->times > sender.earlier_drops)
+        return drop->place;
+    if (sender.lacks_service || service.empty()) return std::nullopt;
+    auto const* drop =
+        server.facts(database).doubts.find(Object::service, service, DoubtReason::service_dropped);
+    return drop != nullptr ? std::optional(drop->place) : std::nullopt;
+}
+
 std::optional<Reported> Importer::apply_removals(ImportedMessage& message, std::size_t index) {
     auto const senders = senders_.find(index);
     if (senders == senders_.end()) {
@@ -695,17 +712,8 @@ std::optional<Reported> Importer::apply_removals(ImportedMessage& message, std::
     bool has_sender = false;
     for (auto const& sender : senders->second) {
         last = sender.definition ? *sender.definition : Sender();
-        // A dialog that a script begins itself has been sent by the time that a later statement drops its
-        // service.
-        if (!sender.definition && !sender.lacks_service && message.from_service_name) {
-            auto& server = servers_.named(message.instance);
-            Change const removal{Aspect::service, Action::removes, *message.message.origin_database,
-                                 message.from_service_name->text()};
-            auto const* drop =
-                server.facts(removal.database)
-                    .doubts.find(Object::service, removal.object, DoubtReason::service_dropped);
-            if (drop != nullptr && !server.is_object_in_doubt(removal)) last.removed_at = drop->place;
-        }
+        if (!sender.definition)
+            last.removed_at = removal_of_sender(servers_.named(message.instance), message, sender);
         auto const& doubt = sender.doubt ? sender.doubt : last.doubt;
         if (last.removed_at || (has_sender && (doubt || !message.dialog.doubt))) continue;
         has_sender = true;

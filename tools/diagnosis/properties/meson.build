@@ -22,6 +22,7 @@ script_properties = executable(
     files(
         'scripts/branches_test.cpp',
         'scripts/changes_test.cpp',
+        'scripts/errors_test.cpp',
         'scripts/examples_test.cpp',
         'scripts/export_order_test.cpp',
         'scripts/fallback_routes_test.cpp',

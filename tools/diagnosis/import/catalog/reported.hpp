@@ -26,7 +26,7 @@ enum class RemarkKind : std::uint8_t {
     other,
     dialog_not_evaluated,  ///< a dialog whose target is only known at run time
     database_exists,       ///< CREATE DATABASE of an existing database
-    object_exists,         ///< the same for a route, service or endpoint
+    object_exists,         ///< the same for a route, service, queue, contract or endpoint
     undecodable,           ///< decoding has damaged a name or code
     unreadable_message,    ///< a row of sys.transmission_queue with an invalid value
 };

@@ -126,8 +126,12 @@ bool Server::has_database(std::string_view database) const { return databases_.f
 bool Server::is_dropped(std::string_view database) const { return databases_.was_removed(database); }
 
 DroppedDatabase const* Server::dropped_database(std::string_view database) const {
+    return is_dropped(database) ? last_drop(database) : nullptr;
+}
+
+DroppedDatabase const* Server::last_drop(std::string_view database) const {
     auto const found = dropped_databases_.find(ascii::lower(database));
-    return found == dropped_databases_.end() || !is_dropped(database) ? nullptr : &found->second;
+    return found == dropped_databases_.end() ? nullptr : &found->second;
 }
 
 DroppedDatabase const* Server::dropped_with(ServiceName const& service) const {
@@ -258,7 +262,8 @@ Complaints Server::drop_database(std::string_view database, Place const& place) 
         return without_effect(
             numbered(3708, fmt::format("the system database {} cannot be dropped", in_quotes(database))));
     set_state(*entry, std::nullopt, Broker::disabled);
-    auto const& dropped = dropped_databases_[ascii::lower(database)] = {entry->name, place};
+    auto& dropped = dropped_databases_[ascii::lower(database)];
+    dropped = {entry->name, place, dropped.times + 1};
     entry->services.for_each([&](ServiceName const& service) {
         if (!is_built_in(service)) dropped_with_[service.text()] = dropped;
     });

@@ -46,6 +46,8 @@ struct Complaint {
     /// As in Reported.
     bool is_omission = false;
     RemarkKind kind = RemarkKind::other;
+    /// The error may end its batch even without XACT_ABORT.
+    bool ends_batch = false;
 
     /// The complaint as a remark on the statement at this place.
     [[nodiscard]] Reported at(Place place) const {
@@ -76,6 +78,8 @@ using RevealedIdentifiers = std::map<BrokerIdentifier, BrokerIdentifier>;
 struct DroppedDatabase {
     std::string name;
     Place place;
+    /// How often scripts have dropped it so far.
+    std::size_t times = 0;
 };
 
 /// One definition of a procedure, trigger or event notification.
@@ -117,6 +121,8 @@ public:
     /// Null unless a script dropped the database, or a database that had the service.
     [[nodiscard]] DroppedDatabase const* dropped_database(std::string_view database) const;
     [[nodiscard]] DroppedDatabase const* dropped_with(ServiceName const& service) const;
+    /// The same as `dropped_database`, even if the database has been created again.
+    [[nodiscard]] DroppedDatabase const* last_drop(std::string_view database) const;
     [[nodiscard]] bool has_route(std::string_view database, std::string_view route) const;
     [[nodiscard]] bool is_route_dropped(std::string_view database, std::string_view route) const;
     [[nodiscard]] bool has_service(std::string_view database, std::string_view service) const;
@@ -169,6 +175,12 @@ public:
                                                         std::string const& contract);
     /// Records a CREATE CONTRACT that may have run. An empty name stands for any database or contract.
     void create_contract(std::string_view database, std::string_view contract);
+    /// Records a DROP CONTRACT that is known to take effect.
+    void drop_contract(std::string_view database, std::string const& contract);
+    /// Records that a script certainly creates a queue or contract. Returns false if one already has.
+    bool mark_created(std::string_view database, std::string const& object);
+    /// Undoes that after a DROP that may have run. An empty name stands for any database or object.
+    void forget_created(std::string_view database, std::string const& object);
     [[nodiscard]] bool may_have_contract(std::string_view database, std::string const& contract) const;
     /// Records that a script created the database, so that it has only the queues and contracts of scripts.
     void mark_empty(std::string_view database) { database_or_new(database).started_empty = true; }
@@ -333,6 +345,7 @@ private:
         std::map<std::pair<std::string, std::string>, std::set<std::string>> queue_users = {};
         std::map<std::string, std::set<std::string>> contract_users = {};
         bool started_empty = false;
+        std::set<std::string> created = {};  ///< see mark_created
         /// The placeholder was assigned after the last statement that may have changed the identifier, so it
         /// is current even if `facts` has a doubt about it.
         bool is_placeholder_newer_than_doubt = false;

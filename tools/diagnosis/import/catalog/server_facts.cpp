@@ -102,6 +102,23 @@ void Server::create_contract(std::string_view database, std::string_view contrac
     contracts_.emplace(database == unnamed_database ? "" : ascii::lower(database), contract);
 }
 
+void Server::drop_contract(std::string_view database, std::string const& contract) {
+    contracts_.erase({ascii::lower(database), contract});
+}
+
+bool Server::mark_created(std::string_view database, std::string const& object) {
+    return database_or_new(database).created.insert(object).second;
+}
+
+void Server::forget_created(std::string_view database, std::string const& object) {
+    auto const forget = [&](DatabaseEntry& entry) {
+        if (object.empty()) entry.created.clear();
+        entry.created.erase(object);
+    };
+    if (database.empty() || database == unnamed_database) return databases_.for_each(forget);
+    if (auto* entry = databases_.find(database)) forget(*entry);
+}
+
 bool Server::may_have_contract(std::string_view database, std::string const& contract) const {
     for (auto const& where : {ascii::lower(database), std::string()})
         if (contracts_.contains({where, contract}) || contracts_.contains({where, ""})) return true;

@@ -16,7 +16,7 @@
 namespace ssbroute::formats {
 namespace {
 
-// The definitions of one database, service or route, in order, each with its script.
+// The definitions of one database or object, in order, each with its script.
 using Definitions = std::vector<std::pair<FolderScript const*, Definition const*>>;
 // By aspect and name. A database comes before its objects.
 using DefinitionsByObject = std::map<std::pair<Aspect, std::string>, Definitions>;
@@ -27,9 +27,11 @@ PlaceKey place_key(Place const& place) { return {place.file, place.line, place.c
 // By server and database.
 auto definitions_by_database(std::vector<FolderScript> const& scripts) {
     std::map<std::pair<std::string, std::string>, DefinitionsByObject> databases;
-    auto const is_database = [](Definition const& one) { return one.change.aspect == Aspect::database; };
+    auto const is_routed = [](Definition const& one) {
+        return one.change.aspect == Aspect::route || one.change.aspect == Aspect::service;
+    };
     for (auto const& script : scripts) {
-        if (std::all_of(script.definitions.begin(), script.definitions.end(), is_database)) continue;
+        if (std::none_of(script.definitions.begin(), script.definitions.end(), is_routed)) continue;
         for (auto const& one : script.definitions) {
             auto const& change = one.change;
             auto name = change.aspect == Aspect::service ? change.object : ascii::lower(change.object);
@@ -91,7 +93,8 @@ void reconcile_independent_scripts(std::vector<FolderScript> const& scripts, Ser
         reported.push_back(std::move(*warning));
         for (auto const& named : objects) {
             auto const& definitions = named.second;
-            doubt_unless_agreed(definitions, servers.named(database.first));
+            if (named.first.first != Aspect::queue)
+                doubt_unless_agreed(definitions, servers.named(database.first));
             // A script that repeats its own definition is at fault by itself.
             for (std::size_t i = 1; i < definitions.size(); ++i)
                 if (definitions[i].second->is_duplicate && definitions[i].first != definitions[i - 1].first)

@@ -225,7 +225,8 @@ Changes changes_of_call(ProcedureCall const& call, std::vector<std::string> cons
 
 bool may_change_facts(Statement const& statement) {
     if (auto const* call = std::get_if<ProcedureCall>(&statement.what)) return is_system_procedure(*call);
-    return std::holds_alternative<CreateContract>(statement.what) || !changes_of(statement, "").empty();
+    return std::holds_alternative<CreateContract>(statement.what) ||
+           std::holds_alternative<DropContract>(statement.what) || !changes_of(statement, "").empty();
 }
 
 bool concerns_routing(std::vector<Statement> const& statements) {

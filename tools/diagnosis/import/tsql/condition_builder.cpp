@@ -137,16 +137,10 @@ Condition ConditionBuilder::condition(Node const& node) const {
 
 ConditionInputs ConditionBuilder::inputs(Node const& condition) const {
     ConditionInputs reads;
-    auto const nodes = subtree(condition);
-    bool const reads_server_name = std::any_of(nodes.begin(), nodes.end(), [&](Node const& one) {
-        return one.kind == Kind::server_name ||
-               (one.kind == Kind::variable && ascii::equal_without_case(source_.text(one), "@@SERVERNAME"));
-    });
-    for (auto const& node : nodes) {
-        if (reads_server_name && node.kind == Kind::string)
-            reads.server_names.push_back(source_.string(node));
-        reads.has_negation |=
-            node.kind == Kind::negated || node.kind == Kind::not_equal || node.kind == Kind::not_like;
+    for (auto const& node : subtree(condition)) {
+        reads.server_name |=
+            node.kind == Kind::server_name ||
+            (node.kind == Kind::variable && ascii::equal_without_case(source_.text(node), "@@SERVICENAME"));
         reads.variable |= node.kind == Kind::variable && !source_.text(node).starts_with("@@");
         reads.catalog |= node.kind == Kind::object_id || node.kind == Kind::database_id ||
                          node.kind == Kind::database_row || node.kind == Kind::endpoint_name;

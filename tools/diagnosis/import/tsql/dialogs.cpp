@@ -100,13 +100,15 @@ void Dialogs::add(Target const& target, std::string const& origin, std::optional
     bool const lacks_service =
         sender && server.has_database(origin) &&
         server.facts(origin).doubts.has(Object::service, *sender, DoubtReason::service_dropped);
+    auto const* drop = server.last_drop(origin);
+    auto const earlier_drops = drop != nullptr ? drop->times : 0;
     if (is_new) messages_.push_back({server.name(), message, context.place, std::move(from_service), dialog});
     auto& senders = messages_[position->second].senders;
     if (senders.empty() || senders.back().definition != context.sender ||
-        senders.back().lacks_service != lacks_service ||
+        senders.back().lacks_service != lacks_service || senders.back().earlier_drops != earlier_drops ||
         senders.back().doubt.has_value() != dialog.doubt.has_value())
         senders.push_back({context.sender, context.place, std::move(dialog.notification),
-                           std::move(dialog.doubt), script_, lacks_service});
+                           std::move(dialog.doubt), script_, lacks_service, earlier_drops});
 }
 
 }  // namespace ssbroute::formats

@@ -397,6 +397,9 @@ Value Evaluation::value(Operand const& operand) {
             auto const& name = server_.facts().server_name;
             return supposed_.has_exported_name && name ? text_value(name->value) : Value();
         }
+        // Only a guard on the server's name needs this, and its comparisons ignore case.
+        case Operand::Kind::changed_case:
+            return supposed_.has_exported_name ? value(operand.arguments.front()) : Value();
         case Operand::Kind::last_error: return session_.may_have_failed ? Value() : number_value(0);
         case Operand::Kind::transaction_count:
             return session_.open_transactions ? number_value(*session_.open_transactions) : Value();

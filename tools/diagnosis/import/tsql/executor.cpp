@@ -42,8 +42,7 @@ public:
 
     void operator()(DropRoute const& one) {
         facts_.record(one);
-        auto complaints = server_.drop_route(database_, one.route.text);
-        if (one.absent == Absent::is_refused) succeeds(std::move(complaints));
+        report_drop(server_.drop_route(database_, one.route.text), one.absent);
     }
 
     void operator()(CreateDatabase const& one) {
@@ -97,8 +96,7 @@ public:
 
     void operator()(DropService const& one) {
         facts_.record(one);
-        auto complaints = server_.drop_service(database_, one.service.text);
-        if (one.absent == Absent::is_refused) succeeds(std::move(complaints));
+        report_drop(server_.drop_service(database_, one.service.text), one.absent);
     }
 
     void operator()(SetEndpoint const& one) {
@@ -122,6 +120,10 @@ private:
         bool const has_effect = !has_error(complaints);
         std::move(complaints.begin(), complaints.end(), std::back_inserter(complaints_));
         return has_effect;
+    }
+    void report_drop(Complaints complaints, Absent absent) {
+        for (auto& one : complaints) one.ends_batch = true;
+        if (absent == Absent::is_refused) succeeds(std::move(complaints));
     }
     void note(std::string message) { complaints_.push_back({Severity::note, std::move(message)}); }
     void reject(std::string message) { complaints_.push_back({Severity::error, std::move(message)}); }

@@ -112,6 +112,7 @@ Operand ExpressionBuilder::text_function(Node const& node, Place place) const {
     if (function == "concat") call.kind = Operand::Kind::concatenation;
     if (function == "replace") call.kind = Operand::Kind::replacement;
     if (function == "quotename") call.kind = Operand::Kind::quoted_name;
+    if (function == "upper" || function == "lower") call.kind = Operand::Kind::changed_case;
     if (function == "space") call.kind = Operand::Kind::spaces;
     for (auto const& child : children(node)) {
         if (child.kind == Kind::type) call.type = text_type(child, default_length);

@@ -340,15 +340,21 @@ struct selected_endpoint
           _> {};
 struct transaction_state
     : seq<node<Kind::transaction_state, word<"XACT_STATE">, open_parenthesis, one<')'>>, _> {};
-/// @@SERVERNAME, also within the functions that normalize it for a comparison.
-struct bare_server_name
-    : sor<word<"@@SERVERNAME">, seq<word<"ISNULL">, open_parenthesis, word<"@@SERVERNAME">, comma, any_string,
-                                    _, close_parenthesis>> {};
+template <typename Name>
+struct server_property : seq<word<"SERVERPROPERTY">, open_parenthesis, opt<one<'N', 'n'>>, one<'\''>, Name,
+                             symbol<'\''>, close_parenthesis> {};
+struct bare_server_name : sor<word<"@@SERVERNAME">, server_property<keyword<"SERVERNAME">>> {};
 struct server_name
-    : node<Kind::server_name, sor<bare_server_name, seq<sor<word<"UPPER">, word<"LOWER">>, open_parenthesis,
-                                                        bare_server_name, close_parenthesis>>> {};
-struct simple_operand : sor<string, number, null, server_name, variable, current_database, character,
-                            quoted_name, spaces, identifier_of, selected_endpoint, transaction_state> {};
+    : node<Kind::server_name, sor<bare_server_name, seq<word<"ISNULL">, open_parenthesis, bare_server_name,
+                                                        comma, any_string, _, close_parenthesis>>> {};
+struct converted_server_name
+    : seq<node<Kind::text_function, conversion<node<Kind::expression, server_name>>>, _> {};
+struct changed_case : seq<node<Kind::text_function, sor<function<"UPPER">, function<"LOWER">>,
+                               open_parenthesis, simple_argument, one<')'>>,
+                          _> {};
+struct simple_operand
+    : sor<string, number, null, server_name, variable, current_database, character, quoted_name, spaces,
+          identifier_of, selected_endpoint, transaction_state, converted_server_name, changed_case> {};
 
 template <typename End>
 struct sum;
@@ -520,16 +526,17 @@ struct activation : node<Kind::activation, word<"ACTIVATION">, at<one<'('>>,
                          enclosed<sor<seq<word<"STATUS">, equals, on_or_off>, token>>> {};
 struct queue_options
     : star<sor<seq<word<"STATUS">, equals, on_or_off>, activation, seq<not_at<end>, skipped_piece>>> {};
-template <Kind Statement, Text Verb>
-struct queue_statement : node<Statement, word<Verb>, word<"QUEUE">, queue_name, queue_options> {};
+template <Kind Statement, Text Verb, typename... Clauses>
+struct queue_statement : node<Statement, word<Verb>, word<"QUEUE">, Clauses..., queue_name, queue_options> {};
 struct create_contract : node<Kind::create_contract, word<"CREATE">, word<"CONTRACT">, opt<name>> {};
-struct drop_contract : node<Kind::drop_contract, word<"DROP">, word<"CONTRACT">, opt<name>> {};
+struct drop_contract : node<Kind::drop_contract, word<"DROP">, word<"CONTRACT">, opt<if_exists>, opt<name>> {
+};
 struct create_master_key
     : node<Kind::create_master_key, sor<word<"CREATE">, word<"RESTORE">>, master_key_words> {};
 struct drop_master_key : node<Kind::drop_master_key, word<"DROP">, master_key_words> {};
 struct create_binding : node<Kind::create_binding, word<"CREATE">, binding_words, name, opt<authorization>,
                              word<"TO">, word<"SERVICE">, string> {};
-struct drop_binding : node<Kind::drop_binding, word<"DROP">, binding_words, name> {};
+struct drop_binding : node<Kind::drop_binding, word<"DROP">, binding_words, opt<if_exists>, name> {};
 struct set_owner : node<Kind::set_owner, word<"ALTER">, word<"AUTHORIZATION">, word<"ON">, word<"DATABASE">,
                         pegtl::two<':'>, _, name, word<"TO">, name> {};
 struct restore_database
@@ -550,9 +557,9 @@ struct tail_log_backup
            star<not_at<sor<end, stops_database>>, token>, stops_database> {};
 struct setting
     : seq<sor<queue_statement<Kind::create_queue, "CREATE">, queue_statement<Kind::alter_queue, "ALTER">,
-              queue_statement<Kind::drop_queue, "DROP">, create_contract, drop_contract, create_master_key,
-              drop_master_key, create_binding, drop_binding, set_owner, restore_database, tail_log_backup,
-              group_failover, joins_group, leaves_group, transfer>,
+              queue_statement<Kind::drop_queue, "DROP", opt<if_exists>>, create_contract, drop_contract,
+              create_master_key, drop_master_key, create_binding, drop_binding, set_owner, restore_database,
+              tail_log_backup, group_failover, joins_group, leaves_group, transfer>,
           rest_of_statement> {};
 
 // CREATE | ALTER ENDPOINT name [AUTHORIZATION login] [STATE = ...] [AS TCP (...)] [FOR SERVICE_BROKER (...)]
@@ -850,11 +857,12 @@ struct comparison : node<Kind::comparison, simple_sum,
                          sor<equal, not_equal, node<Kind::like, word<"LIKE">>,
                              node<Kind::not_like, word<"NOT">, word<"LIKE">>, order>,
                          simple_sum> {};
-/// Keeps the variables, strings, negations, tables and catalog functions of a condition that is not
-/// understood.
+struct part_of_server_name
+    : server_property<
+          sor<keyword<"MACHINENAME">, keyword<"INSTANCENAME">, keyword<"COMPUTERNAMEPHYSICALNETBIOS">>> {};
+/// Keeps the server's name, variables, tables and catalog functions of a condition that is not understood.
 struct condition_token
-    : sor<variable, string, not_equal, node<Kind::negated, sor<word<"NOT">, seq<equals, word<"0">>>>,
-          seq<word<"SERVERPROPERTY">, at<one<'('>>, enclosed<token>>,
+    : sor<node<Kind::server_name, sor<bare_server_name, part_of_server_name>>, variable,
           seq<sor<word<"FROM">, word<"JOIN">>, qualified_name>,
           node<Kind::object_id, sor<word<"OBJECT_ID">, word<"DB_ID">>, at<one<'('>>>, token> {};
 struct unknown_condition
@@ -990,6 +998,7 @@ struct told_of_modules
               node<Kind::hidden_notification, word<"CREATE">, notification_words>>> {};
 struct module_body : node<Kind::module_body, definition_of_module, opt<qualified_name>, module_header,
                           star<sor<told_of_modules, touches_by_name, token>>> {};
+struct late_definition : seq<module_body> {};
 
 struct statement
     : sor<use_database, create_route, alter_route, drop_route, create_database, alter_database, drop_database,
@@ -998,12 +1007,15 @@ struct statement
           set_variable, set_by_method, select_variables, declare_cursor, fetch, execute, insert,
           seq<at<if_word>, nested<if_statement>>, seq<at<keyword<"WHILE">>, nested<while_statement>>,
           seq<at<word<"BEGIN">, keyword<"TRY">>, nested<try_and_catch>>, seq<at<begins_block>, nested<block>>,
-          setting, set_options, use_of_handle, jumps, transaction, permission, update, module_body> {};
+          setting, set_options, use_of_handle, jumps, transaction, permission, update, late_definition> {};
 
 /// END or ELSE that belongs to nothing.
 struct stray : sor<word<"ELSE">, word<"END">> {};
 struct first_call : recovered<call_without_execute, rest> {};
-struct batch_body : seq<opt<first_call>, star<sor<symbol<';'>, statement_or_skipped, stray>>, eof> {};
+struct first_definition : recovered<seq<star<symbol<';'>>, module_body>, rest> {};
+struct batch_body
+    : seq<opt<sor<first_definition, first_call>>, star<sor<symbol<';'>, statement_or_skipped, stray>>, eof> {
+};
 struct batch : seq<_, opt<precedes_data>, batch_body> {};
 /// A procedure's definition after its name, or the parameters of sp_executesql.
 struct procedure : seq<_, opt<tried<module_header>>, batch_body> {};

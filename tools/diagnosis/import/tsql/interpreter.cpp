@@ -83,11 +83,9 @@ public:
     void operator()(DropSender const& one);
     void operator()(CreateContract const& one) {
         session_.server().create_contract(scope().database, known_name(one.contract));
+        if (paths_.doubt() == nullptr) report(session_.record_creation(*statement_));
     }
-    void operator()(DropContract const& /*one*/) {
-        if (paths_.doubt() == nullptr && !teardown_.has_begun() && servers_.has(session_.server_name()))
-            report(session_.remaining_references(*statement_));
-    }
+    void operator()(DropContract const& one);
     void operator()(AlterQueue const& /*one*/) { check_references(); }
     void operator()(Module const& one);
     void operator()(Assignment const& one);
@@ -222,7 +220,7 @@ private:
     }
     // Returns whether there is no error among them.
     bool report(Complaints complaints);
-    void report(Reported remark);
+    void report(Reported remark, bool ends_batch = false);
     void fail(Place const& at);
     void may_fail(Doubt const& cause);
 
@@ -402,6 +400,17 @@ void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
 void Interpreter::run_frame(Parsed const& parsed, Goal end) {
     auto const& statements = parsed.statements;
     if (parsed.precedes_data && paths_.is_reachable()) session_.begin_implicit_transaction();
+    if (parsed.late_definition && paths_.is_reachable() && servers_.strictness() != Strictness::lenient) {
+        if (mentions_broker_ && concerns_routing(statements))
+            remarks_.add(
+                {*parsed.late_definition, Severity::warning,
+                 "message 111: a procedure, function, view or trigger must be the first statement in "
+                 "its batch, or the whole batch fails; add GO before it"});
+        Doubt const cause{*parsed.late_definition,
+                          "a batch that fails unless you add GO before this definition"};
+        may_fail(cause);
+        paths_.fork(end, cause);
+    }
     auto outer = std::exchange(frame_, {end, end, end});
     run(statements);
     // After a GOTO that leads backward or into a block, any statement may run, with any values.
@@ -462,11 +471,11 @@ void Interpreter::run(Statement const& statement) {
 
 bool Interpreter::report(Complaints complaints) {
     bool const took_effect = !has_error(complaints);
-    for (auto const& one : complaints) report(one.at(place()));
+    for (auto const& one : complaints) report(one.at(place()), one.ends_batch);
     return took_effect;
 }
 
-void Interpreter::report(Reported remark) {
+void Interpreter::report(Reported remark, bool ends_batch) {
     if (remark.weight() != Severity::error) return remarks_.add(std::move(remark));
     auto const at = remark.place;
     if (paths_.doubt() != nullptr) remark.certainty = Certainty::assumed;
@@ -475,8 +484,9 @@ void Interpreter::report(Reported remark) {
     else
         remarks_.add(std::move(remark));
     fail(at);
-    if (scope().options.aborts_on_error && !catch_block_)
-        paths_.fork(batch_end_, {at, "an error after SET XACT_ABORT ON"});
+    if ((ends_batch || scope().options.aborts_on_error) && !catch_block_)
+        paths_.fork(batch_end_, {at, ends_batch ? "the rest of the batch after DROP of a missing object"
+                                                : "an error after SET XACT_ABORT ON"});
 }
 
 void Interpreter::fail(Place const& at) {
@@ -508,7 +518,18 @@ void Interpreter::operator()(UseDatabase const& one) {
     if (report(require_database(session_.server(), name))) scope().database = session_.server().spelled(name);
 }
 
+void Interpreter::operator()(DropContract const& one) {
+    if (!servers_.has(session_.server_name())) return;
+    session_.server().forget_created(scope().database, known_name(one.contract));
+    if (paths_.doubt() == nullptr && !teardown_.has_begun() &&
+        report(session_.missing_references(*statement_)) &&
+        report(session_.remaining_references(*statement_)) && !session_.may_be_in_transaction())
+        session_.server().drop_contract(scope().database, one.contract);
+}
+
 void Interpreter::tear_down(Change const& change) {
+    // A later script may create the queue again.
+    if (change.aspect == Aspect::queue) session_.server().forget_created(change.database, "");
     if (teardown_.is_own(session_.server(), change))
         session_.server().skipped_changes().push_back({change, place(), script_});
     else
@@ -841,17 +862,14 @@ Truth Interpreter::truth(Condition const& condition, If const* statement) {
             is_any_assumed |= report(require_database(session_.server(), database));
     }
     if (is_any_assumed) holds = evaluation().truth(condition);
-    auto const checks_server = [&] {
-        if (branch.reads.table || branch.reads.variable || !any_statement(branch.statements, raises_error))
-            return false;
-        auto const& name = server.facts().server_name;
-        if (!name) return true;
-        auto const stops = evaluation_on(server, scope()).truth(condition, {.has_exported_name = true});
-        return stops == Truth::not_known ? !seems_to_reject(branch.reads, name->value) : stops != Truth::yes;
-    };
-    bool const is_open =
-        holds == Truth::yes ? first.missed_rows() : holds == Truth::not_known && checks_server();
+    bool const checks_server = holds == Truth::not_known && !branch.reads.table && !branch.reads.variable &&
+                               any_statement(branch.statements, raises_error);
+    bool const is_open = holds == Truth::yes ? first.missed_rows() : checks_server;
     if (!is_open || !is_guard()) return holds;
+    if (checks_server && branch.reads.server_name && server.facts().server_name) {
+        auto const stops = evaluation_on(server, scope()).truth(condition, {.has_exported_name = true});
+        return stops == Truth::yes ? Truth::not_known : stops;
+    }
     note(condition.place, fmt::format("condition not evaluated: {}; assuming that the script continues",
                                       shortened(shown(condition.text))));
     return Truth::no;

@@ -29,6 +29,8 @@ struct SendingStatement {
     std::size_t script = 0;
     /// Its sending service had been dropped when it ran.
     bool lacks_service = false;
+    /// How often its database had been dropped when it ran.
+    std::size_t earlier_drops = 0;
 };
 
 /// A message that BEGIN DIALOG or an event notification would send.
@@ -69,7 +71,8 @@ struct ScriptStart {
     bool precedes_export = false;
 };
 
-/// A statement that creates a database, a service or a route, and is known to run.
+/// A statement that creates a database, service, route, queue or contract, and is known to run. The last
+/// two have Aspect::queue.
 struct Definition {
     std::string server;
     Change change;

@@ -8,7 +8,6 @@
 #include "diagnosis/import/tsql/source_text.hpp"
 #include "diagnosis/import/tsql/syntax_tree.hpp"
 #include "model/ascii.hpp"
-#include "text/trim.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -150,17 +149,6 @@ std::vector<std::string_view> statements_after_first(std::string_view text) {
     for (auto const& piece : tree.roots().behind_front())
         if (piece.end > piece.begin) statements.push_back(text.substr(piece.begin, piece.end - piece.begin));
     return statements;
-}
-
-bool seems_to_reject(ConditionInputs const& guard, std::string_view server_name) {
-    bool has_string = false;
-    bool has_match = false;
-    for (auto const& text : guard.server_names) {
-        auto const part = ascii::lower(trim(text, "% "));
-        has_string |= !part.empty();
-        has_match |= !part.empty() && ascii::lower(server_name).find(part) != std::string::npos;
-    }
-    return has_string && has_match != guard.has_negation;
 }
 
 bool may_concern_routing(std::string_view dynamic_sql) {

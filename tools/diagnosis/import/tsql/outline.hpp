@@ -34,10 +34,6 @@ std::optional<std::size_t> closing_end(std::string_view body);
 /// BEGIN ... END does not count, because a part of a block cannot run.
 std::vector<std::string_view> statements_after_first(std::string_view text);
 
-/// Whether a guard on @@SERVERNAME that cannot be evaluated seems to stop the script on this server: it
-/// requires a string that the name lacks, or rejects one that the name has.
-bool seems_to_reject(ConditionInputs const& guard, std::string_view server_name);
-
 /// Whether partly known dynamic SQL is worth parsing in a file that never mentions Service Broker.
 bool may_concern_routing(std::string_view dynamic_sql);
 

@@ -139,6 +139,8 @@ Parsed parse_within(Batch const& batch, tsql::Syntax syntax, std::size_t most) t
                   .precedes_data = tree.roots().find(tsql::Kind::precedes_data) != nullptr,
                   .parameters = std::move(built.parameters),
                   .elements = built.elements};
+    if (tree.late_definition && batch.split == Batch::Split::nowhere)
+        parsed.late_definition = batch.place_of(*tree.late_definition);
     if (auto const lost = tsql::first_lost_character(source, tree))
         parsed.lost_character = batch.place_of(*lost);
     for (auto const offset : batch.refused())

@@ -57,21 +57,33 @@ struct References {
     std::optional<Name> database = {};
     std::vector<Name> contracts = {};
     std::string service = {};
+    std::string binding = {};
+    bool is_dropped = false;
 };
 
 References references_of(Statement const& statement) {
     return std::visit(Match{[](CreateService const& one) {
                                 return References{one.queue, {}, one.contracts};
                             },
-                            [](AlterService const& one) { return References{.service = one.service.text}; },
+                            [](AlterService const& one) {
+                                return References{.contracts = one.added_contracts,
+                                                  .service = one.service.text};
+                            },
+                            [](DropContract const& one) {
+                                return References{.contracts = {Name{one.contract, {}}}, .is_dropped = true};
+                            },
                             [](AlterQueue const& one) {
                                 return References{one.queue, one.database};
                             },
                             [](Setting const& one) {
                                 auto const* queue = std::get_if<Setting::Queue>(&one.what);
-                                return queue == nullptr || queue->is_new
-                                           ? References()
-                                           : References{queue->queue, one.database};
+                                auto const* binding = std::get_if<Setting::Binding>(&one.what);
+                                if (binding != nullptr && !binding->service)
+                                    return References{.binding = binding->name, .is_dropped = true};
+                                if (queue == nullptr || queue->is_new) return References();
+                                return References{.queue = queue->queue,
+                                                  .database = one.database,
+                                                  .is_dropped = !queue->is_enabled.has_value()};
                             },
                             [](auto const&) { return References(); }},
                       statement.what);
@@ -132,8 +144,9 @@ void Session::note_queues(std::vector<Statement> const& statements) {
 Complaints Session::missing_references(Statement const& statement) {
     auto const needed = references_of(statement);
     auto const& database = needed.database ? needed.database->text : scope().database;
-    if ((!needed.queue && needed.service.empty()) || database == unnamed_database) return {};
-    auto const& catalog = server();
+    if ((!needed.queue && needed.service.empty() && !needed.is_dropped) || database == unnamed_database)
+        return {};
+    auto& catalog = server();
     // Input that has no queue at all is an excerpt.
     if (!start_.is_created_later || !catalog.knows_queues_and_contracts(database) ||
         (queue_names_.empty() && !catalog.has_any_queue(database)))
@@ -144,6 +157,7 @@ Complaints Session::missing_references(Statement const& statement) {
         complaints.push_back(
             {servers_.strictness() == Strictness::lenient ? Severity::warning : Severity::error,
              fmt::format("{} {} does not exist in database {}", kind, in_quotes(name), in_quotes(database))});
+        complaints.back().ends_batch = needed.is_dropped;
     };
     if (!needed.service.empty() && !catalog.has_service(database, needed.service) &&
         !catalog.is_object_in_doubt({Aspect::service, Action::alters, database, needed.service}))
@@ -154,7 +168,41 @@ Complaints Session::missing_references(Statement const& statement) {
     for (auto const& contract : needed.contracts)
         if (!catalog.may_have_contract(database, spelled_contract(contract.text)))
             report("contract", contract.text);
+    if (!needed.binding.empty() && catalog.facts(database).bound_services &&
+        !catalog.any_binding(database, needed.binding, [](auto, auto) { return true; }))
+        report("remote service binding", needed.binding);
     return complaints;
+}
+
+Complaints Session::record_creation(Statement const& statement) {
+    auto const* contract = std::get_if<CreateContract>(&statement.what);
+    auto const* setting = std::get_if<Setting>(&statement.what);
+    auto const* queue = setting != nullptr ? std::get_if<Setting::Queue>(&setting->what) : nullptr;
+    if (!start_.is_created_later || (contract == nullptr && (queue == nullptr || !queue->is_new))) return {};
+    auto const& database =
+        setting != nullptr && setting->database ? setting->database->text : scope().database;
+    auto const& name = contract != nullptr ? contract->contract : queue->queue.name;
+    auto& catalog = server();
+    if (known_name(name).empty() || !catalog.knows_queues_and_contracts(database)) return {};
+    auto const schema = contract != nullptr ? "" : Server::queue_key(queue->queue.schema, name).first;
+    auto const key = contract != nullptr ? name : schema + ']' + ascii::lower(name);
+    bool const is_duplicate = !catalog.mark_created(database, key) &&
+                              (contract != nullptr || catalog.has_queue(database, schema, name) == true);
+    // The journal has no contracts, so a rollback would go unnoticed.
+    if (contract != nullptr && !is_duplicate && may_be_in_transaction())
+        catalog.forget_created(database, key);
+    if (start_.lists_definitions)
+        definitions_.push_back({catalog.name(),
+                                {Aspect::queue, Action::adds, database, key},
+                                statement.place,
+                                {},
+                                is_duplicate});
+    if (!is_duplicate) return {};
+    return {{.severity = Severity::error,
+             .message = fmt::format("message 2714: {} {} already exists in database {}",
+                                    contract != nullptr ? "contract" : "queue", in_quotes(name),
+                                    in_quotes(database)),
+             .kind = RemarkKind::object_exists}};
 }
 
 bool Session::has_doubted_reference(Statement const& statement) {
@@ -234,6 +282,7 @@ Session::Result Session::apply(Statement const& statement, bool is_settled) {
         return result;
     }
     for (auto& complaint : remaining_references(statement)) result.complaints.push_back(std::move(complaint));
+    for (auto& complaint : record_creation(statement)) result.complaints.push_back(std::move(complaint));
     if (has_error(result.complaints)) return result;
     if (auto const* setting = std::get_if<Setting>(&statement.what); setting != nullptr && setting->database)
         record_attempt({.database = setting->database->text}, statement.place);
@@ -339,11 +388,12 @@ bool Session::defers_restriction(Statement const& statement, bool is_in_try) {
     if (!change) return false;
     bool const restricts = change->action == Action::removes;
     std::tuple const fact(change->aspect, change->database, change->schema, change->object);
+    // An error in a statement that is not evaluated could skip the reversal, and a rollback could undo it.
+    bool const is_unreliable = is_in_try || may_be_in_transaction();
     if (auto const earlier = deferred_.extract(fact);
-        earlier && (restricts || earlier.mapped().forks != paths_.count_forks()))
+        earlier && (restricts || is_unreliable || earlier.mapped().forks != paths_.count_forks()))
         doubt(earlier.mapped().changes, earlier.mapped().cause);
-    // An error in a statement that is not evaluated could skip the reversal.
-    if (!restricts || is_in_try || paths_.current().transactions.most > 0) return false;
+    if (!restricts || is_unreliable) return false;
     deferred_[fact] = {changes_of(statement, scope().database), *paths_.doubt(), paths_.count_forks()};
     return true;
 }

@@ -49,6 +49,9 @@ public:
     Result apply(Statement const& statement, bool is_settled = false);
     void apply(Transaction const& statement, Place const& place);
     void apply(SetOptions const& statement, Place const& place);
+    [[nodiscard]] bool may_be_in_transaction() {
+        return paths_.current().transactions.most > 0 || scope().options.implicit_transactions;
+    }
     /// Begins a transaction if IMPLICIT_TRANSACTIONS may be on and none is open.
     void begin_implicit_transaction();
 
@@ -63,12 +66,14 @@ public:
     void remove(std::shared_ptr<Sender> const& sender, Place const& place, bool is_replaced = false);
     /// Call this before creating or removing one. A rollback puts its existence in doubt.
     void record_in_journal(std::shared_ptr<Sender> const& sender);
-    /// The errors for a statement that needs a queue, contract or service that is known to be missing.
+    /// The errors for a statement that needs or drops an object that is known to be missing.
     Complaints missing_references(Statement const& statement);
     /// Whether the statement can fail if it runs.
     bool may_be_rejected(Statement const& statement);
     /// The error for dropping a queue or contract that a service is known to use.
     Complaints remaining_references(Statement const& statement);
+    /// Records a CREATE QUEUE or CREATE CONTRACT that is known to run, and returns the error for a duplicate.
+    Complaints record_creation(Statement const& statement);
     /// Registers the names of the queues in a batch of the script, before any batch runs.
     void note_queues(std::vector<Statement> const& statements);
 

@@ -59,7 +59,7 @@ struct Operand {
         current_database,   ///< DB_NAME()
         identifier_column,  ///< `service_broker_guid`, which has a value only in the queries below
         endpoint_name,      ///< the name of the Service Broker endpoint
-        server_name,        ///< @@SERVERNAME
+        server_name,        ///< @@SERVERNAME or SERVERPROPERTY('ServerName')
         last_error,         ///< @@ERROR
         transaction_count,  ///< @@TRANCOUNT
         transaction_state,  ///< XACT_STATE()
@@ -68,6 +68,7 @@ struct Operand {
                                  ///< names
         known_database_query,    ///< the same, but unknown unless that database is current or known to exist
         quoted_name,             ///< QUOTENAME
+        changed_case,            ///< UPPER or LOWER
         spaces,                  ///< SPACE
         concatenation,           ///< CONCAT
         conversion,              ///< CAST or CONVERT to a string type
@@ -537,9 +538,7 @@ struct ConditionInputs {
     bool catalog = false;  ///< a catalog view, OBJECT_ID or DB_ID
     bool table = false;
     bool variable = false;
-    /// If it reads @@SERVERNAME: its strings, and whether it has `<>`, `NOT` or `= 0`.
-    std::vector<std::string> server_names = {};
-    bool has_negation = false;
+    bool server_name = false;  ///< or a part of it
 };
 
 struct If::Branch {

@@ -1,6 +1,7 @@
 #include "diagnosis/import/tsql/statement_builder.hpp"
 
 #include <algorithm>
+#include <array>
 #include <fmt/format.h>
 #include <iterator>
 #include <limits>
@@ -8,6 +9,7 @@
 #include <optional>
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <unordered_map>
 #include <utility>
 
@@ -302,23 +304,30 @@ private:
     }
     Name name_in(Node const& node) { return name(*children(node).find(Kind::name)); }
 
-    Absent absent(Node const& node) {
-        auto const* const if_exists = children(node).find(Kind::if_exists);
-        if (if_exists == nullptr) return Absent::is_refused;
-        if (node.kind == Kind::drop_route)
-            reject_batch(*if_exists,
-                         "message 156: DROP ROUTE does not support IF EXISTS; use IF EXISTS (SELECT * FROM "
-                         "sys.routes WHERE name = ...) DROP ROUTE");
-        if (node.kind == Kind::drop_service)
-            remark(*if_exists, Severity::warning,
-                   "DROP SERVICE IF EXISTS is not documented syntax; SQL Server may reject it");
-        return Absent::is_passed_over;
+    static Absent absent(Node const& node) {
+        return children(node).find(Kind::if_exists) == nullptr ? Absent::is_refused : Absent::is_passed_over;
+    }
+
+    void reject_if_exists(Node const& node) {
+        constexpr auto objects = std::to_array<std::tuple<Kind, std::string_view, std::string_view>>(
+            {{Kind::drop_route, "ROUTE", "routes"},
+             {Kind::drop_service, "SERVICE", "services"},
+             {Kind::drop_queue, "QUEUE", "service_queues"},
+             {Kind::drop_contract, "CONTRACT", "service_contracts"},
+             {Kind::drop_binding, "REMOTE SERVICE BINDING", "remote_service_bindings"}});
+        for (auto const& [kind, object, view] : objects)
+            if (node.kind == kind && absent(node) == Absent::is_passed_over)
+                reject_batch(*children(node).find(Kind::if_exists),
+                             fmt::format("message 156: DROP {0} does not support IF EXISTS; use IF EXISTS "
+                                         "(SELECT * FROM sys.{1} WHERE name = ...) DROP {0}",
+                                         object, view));
     }
 
     void add(Node const& node, Statements& statements) {
         if (auto const kind = jump(node.kind)) return put(node, statements, Jump{*kind});
         if (auto const kind = transaction(node.kind))
             return put(node, statements, Transaction{*kind, first_child(node)});
+        reject_if_exists(node);
         switch (node.kind) {
             case Kind::use_database: return put(node, statements, UseDatabase{as_database(name_in(node))});
             case Kind::create_route: return add_create_route(node, statements);
@@ -539,8 +548,9 @@ private:
     void add_queue(Node const& node, Statements& statements) {
         auto is_enabled = switch_in(node);
         if (node.kind == Kind::create_queue) is_enabled = is_enabled.value_or(true);
-        auto const queue = schema_and_name(children(node).front());
-        auto const database = database_in(source_.qualified_name(children(node).front()));
+        auto const& full_name = *children(node).find(Kind::qualified_name);
+        auto const queue = schema_and_name(full_name);
+        auto const database = database_in(source_.qualified_name(full_name));
         if (node.kind == Kind::alter_queue) {
             auto const* const activation = children(node).find(Kind::activation);
             bool const activates = activation != nullptr && switch_in(*activation).value_or(false);
@@ -796,9 +806,10 @@ private:
     // Control of flow.
 
     [[nodiscard]] std::string first_child(Node const& node) const {
-        if (children(node).empty()) return "";
-        auto const& child = children(node).front();
-        return child.kind == Kind::name ? source_.name(child).text : std::string(source_.text(child));
+        for (auto const& child : children(node))
+            if (child.kind != Kind::if_exists)
+                return child.kind == Kind::name ? source_.name(child).text : std::string(source_.text(child));
+        return "";
     }
 
     // Only the labels after a GOTO are kept. A jump to any other is not followed.

@@ -49,6 +49,7 @@ struct control : pegtl::normal<Rule> {
         }
         if constexpr (has_kind<Rule>) tree.close(size, in.current());
         if constexpr (std::is_same_v<Rule, lost_code>) tree.record_lost_code(begin);
+        if constexpr (std::is_same_v<Rule, late_definition>) tree.late_definition = tree.offset(begin);
         return true;
     }
 

@@ -320,6 +320,8 @@ public:
 
     /// The offset of the first lost character outside comments, strings and quoted names.
     std::optional<std::uint32_t> lost_code;
+    /// The offset of a procedure, function, view or trigger that is not the first statement of its batch.
+    std::optional<std::uint32_t> late_definition;
     /// How deep the rule that is being matched is nested.
     std::size_t depth = 0;
     /// A parenthesis or CASE is not closed; from then on none is looked for.

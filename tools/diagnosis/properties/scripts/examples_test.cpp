@@ -195,7 +195,8 @@ TEST(Doubt, FindsEveryCommandOfASystemProcedure) {
         {"-++", "EXEC sp_executesql @params = N'@a int', @stmt = N'DROP SERVICE Stock', @a = 1"},
         {"-++", "EXEC sp_sqlexec 'DROP SERVICE Stock'"},
         {"-+-",
-         "EXEC sp_MSforeachdb @command1 = 'PRINT 1', @command2 = 'DROP SERVICE Stock', "
+         "EXEC sp_MSforeachdb @command1 = 'PRINT 1', "
+         "@command2 = 'ALTER QUEUE StockQueue WITH STATUS = OFF', "
          "@postcommand = 'DROP ROUTE Out'"},
     });
 }
@@ -561,10 +562,10 @@ TEST(MissingGo, IsReportedForABrokerStatementAfterTheClosingEnd) {
 }
 
 TEST(XactAbort, PutsTheRestOfTheBatchInDoubtAfterAnError) {
-    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON DROP SERVICE Gone DROP ROUTE Out"), "++?");
-    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON DROP SERVICE Gone\nGO\nDROP ROUTE Out"), "++-");
+    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON DROP QUEUE TillQueue DROP ROUTE Out"), "++?");
+    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON DROP QUEUE TillQueue\nGO\nDROP ROUTE Out"), "++-");
     EXPECT_EQ(verdicts_after("SET XACT_ABORT ON DROP ROUTE Out"), "++-");
-    EXPECT_EQ(verdicts_after("DROP SERVICE Gone DROP ROUTE Out"), "++-");
+    EXPECT_EQ(verdicts_after("DROP QUEUE TillQueue DROP ROUTE Out"), "++-");
 }
 
 TEST(ImplicitTransactions, OpenAnotherTransactionAfterACommit) {

@@ -29,7 +29,7 @@ constexpr auto faulty =
 constexpr auto fragments = std::to_array<std::string_view>({
     "~DROP SERVICE Gone ~DROP ROUTE Out",
     "~DROP ROUTE Out ~",
-    "SET <XACT_ABORT,NOCOUNT> ON ~DROP SERVICE Gone ~ALTER QUEUE StockQueue WITH STATUS = OFF",
+    "SET <XACT_ABORT,NOCOUNT> ON ~DROP QUEUE TillQueue ~ALTER QUEUE StockQueue WITH STATUS = OFF",
     "SET <XACT_ABORT,ANSI_PADDING,ANSI_NULLS> OFF ~",
     "SET <NOCOUNT,IMPLICIT_TRANSACTIONS> ON ~DROP SERVICE Stock ~",
     "SET <ANSI_DEFAULTS,NOCOUNT> ON ~SET <IMPLICIT_TRANSACTIONS,NOCOUNT> OFF",
@@ -142,7 +142,7 @@ RC_GTEST_PROP(Reader, IgnoresOrderOfOptionsCaseOfKeywordsAndKeywordsInText, ()) 
 
 TEST(XactAbort, FollowsListsBranchesAndScopes) {
     auto const after_error = [](std::string const& options) {
-        return verdicts_after(options + " DROP SERVICE Gone DROP ROUTE Out");
+        return verdicts_after(options + " DROP QUEUE TillQueue DROP ROUTE Out");
     };
     for (auto const* on :
          {"SET NOCOUNT, XACT_ABORT ON", "SET XACT_ABORT ON\nGO\n",
@@ -229,7 +229,7 @@ TEST(TestedSetting, DoesNotDecideTheOtherBranch) {
     EXPECT_EQ(after_enabling("PRINT 1 END ELSE BEGIN ALTER DATABASE Books SET DISABLE_BROKER"), "+-+");
 }
 
-TEST(ServerNameGuard, IsNotAssumedToPassForAnotherExportedName) {
+TEST(ServerNameGuard, MustEvaluateAsPassingForTheExportedName) {
     auto const import = import_of({{"s.sql", working_setup}});
     auto const after_guard = [&](std::string const& exported, std::string const& condition) {
         auto named = import;
@@ -241,12 +241,19 @@ TEST(ServerNameGuard, IsNotAssumedToPassForAnotherExportedName) {
     EXPECT_EQ(after_guard("STORE", "@@SERVERNAME <> 'Test'"), "++?");
     EXPECT_EQ(after_guard("STORE", "UPPER(@@SERVERNAME) NOT IN ('A', 'B')"), "++?");
     EXPECT_EQ(after_guard("STORE", "@@SERVERNAME <> 'Store'"), "++-");
-    for (auto const* stops : {"@@SERVERNAME LIKE 'st%' OR 1 = 0", "LEFT(@@SERVERNAME, 4) <> 'TEST'",
-                              "CHARINDEX('TEST', @@SERVERNAME) = 0", "CHARINDEX('sto', @@SERVERNAME) > 0"})
+    for (auto const* stops :
+         {"@@SERVERNAME LIKE 'st%' OR 1 = 0", "SERVERPROPERTY('ServerName') <> 'Test'",
+          "CAST(@@SERVERNAME AS varchar(3)) <> 'Store'", "LOWER(@@SERVERNAME) IN (UPPER('Sto' + 're'))"})
         EXPECT_EQ(after_guard("STORE", stops), "++?") << stops;
+    for (auto const* unknown : {"LEFT(@@SERVERNAME, 3) <> 'STO'", "LEN(SERVERPROPERTY(N'servername')) > 3",
+                                "SERVERPROPERTY('MachineName') <> 'Test'", "@@SERVICENAME <> 'Test'"}) {
+        EXPECT_EQ(after_guard("STORE", unknown), "++?") << unknown;
+        EXPECT_EQ(after_guard("", unknown), "++-") << unknown;
+    }
     for (auto const* passes :
-         {"@@SERVERNAME NOT LIKE 'st%'", "LEFT(@@SERVERNAME, 3) <> 'STO'",
-          "CHARINDEX('TEST', @@SERVERNAME) > 0", "@@SERVERNAME <> SERVERPROPERTY('ServerName')"})
+         {"@@SERVERNAME NOT LIKE 'st%'", "@@SERVERNAME <> SERVERPROPERTY('ServerName')",
+          "UPPER(CONVERT(nvarchar(128), SERVERPROPERTY('ServerName'))) NOT IN (UPPER(N'store'))",
+          "SERVERPROPERTY('EngineEdition') = 5", "UPPER(SUSER_NAME()) <> '@@SERVERNAME'"})
         EXPECT_EQ(after_guard("STORE", passes), "++-") << passes;
     EXPECT_EQ(after_guard("", "@@SERVERNAME <> 'Test'"), "++-");
 }

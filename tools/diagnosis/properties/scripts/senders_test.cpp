@@ -45,6 +45,19 @@ TEST(EqualMessages, PointToTheEventNotificationThatWasCreatedAgain) {
     EXPECT_THAT(remaining(notification("A") + drop("A") + notification("A")), ElementsAre("4 A"));
 }
 
+TEST(DroppedDatabase, TakesItsDialogsUnlessTheirServiceIsCreatedAgain) {
+    std::string const dialog = "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock'\n";
+    std::string const reset = "USE master DROP DATABASE Shop CREATE DATABASE Shop USE Shop CREATE QUEUE Q\n";
+    std::string const service = "CREATE SERVICE Till ON QUEUE Q\n";
+    EXPECT_THAT(remaining(dialog, reset), IsEmpty());
+    EXPECT_THAT(remaining("BEGIN DIALOG @h FROM SERVICE @s TO SERVICE 'Stock'", reset), IsEmpty());
+    EXPECT_THAT(remaining(dialog, reset + service + reset), IsEmpty());
+    EXPECT_THAT(remaining(dialog, reset + service), ElementsAre("2 "));
+    EXPECT_THAT(remaining(dialog, reset + "IF RAND() > 0.5 " + service), ElementsAre("2 "));
+    // A later dialog lacks its service, which is a fault.
+    EXPECT_THAT(remaining(dialog + reset + dialog), ElementsAre("4 "));
+}
+
 TEST(EqualMessages, PointToTheFirstDialogThatRemains) {
     std::string const dialog = "BEGIN DIALOG @h FROM SERVICE Till TO SERVICE 'Stock'\n";
     auto const three =

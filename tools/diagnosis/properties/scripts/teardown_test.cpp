@@ -128,10 +128,13 @@ TEST(Teardown, DoesNotOutlastItsDatabase) {
 }
 
 TEST(Teardown, LeavesNoDefiniteFaultInADatabaseThatIsRecreatedWithOtherServices) {
-    EXPECT_EQ(verdicts_of(
-                  {{"1.sql", setup + dialog + "USE master DROP DATABASE Shop"},
-                   {"2.sql", "CREATE DATABASE Shop USE Shop CREATE QUEUE Q CREATE SERVICE Ping ON QUEUE Q"}}),
-              "?");
+    auto const recreated_with = [](std::string const& service) {
+        return verdicts_of({{"1.sql", setup + dialog + "USE master DROP DATABASE Shop"},
+                            {"2.sql", "CREATE DATABASE Shop USE Shop CREATE QUEUE Q CREATE SERVICE " +
+                                          service + " ON QUEUE Q"}});
+    };
+    EXPECT_EQ(recreated_with("Till"), "?");
+    EXPECT_EQ(recreated_with("Ping"), "");
 }
 
 TEST(Teardown, IsKeptInASavedImport) {

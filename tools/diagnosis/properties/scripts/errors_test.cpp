@@ -1,0 +1,138 @@
+// Statements that SQL Server rejects, and their effect on the rest of the batch. The three characters of a
+// verdict are for Stock, Ledger and Depot; see verdicts.hpp.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+#include <string>
+#include <vector>
+
+#include "diagnosis/properties/scripts/verdicts.hpp"
+
+namespace ssbroute::scripts::errors {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+
+std::string const perhaps = " IF EXISTS (SELECT * FROM dbo.Flags) ";
+std::string const terms = " CREATE CONTRACT Terms ([DEFAULT] SENT BY ANY) ";
+
+std::vector<std::string> remarks_after(std::string const& script, Severity severity = Severity::error) {
+    std::vector<std::string> found;
+    for (auto const& one : import_of({{"s.sql", working_setup + script}}).reported)
+        if (one.weight() == severity) found.push_back(one.message);
+    return found;
+}
+
+TEST(DropOfAMissingObject, PutsTheRestOfItsBatchInDoubt) {
+    for (std::string const object : {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "REMOTE SERVICE BINDING"}) {
+        SCOPED_TRACE(object);
+        auto const drop = "DROP " + object + " Gone ";
+        EXPECT_THAT(remarks_after(drop), ElementsAre(HasSubstr("'Gone' does not exist")));
+        EXPECT_EQ(verdicts_after(drop + "DROP ROUTE Out"), "++?");
+        EXPECT_EQ(verdicts_after(drop + "\nGO\nDROP ROUTE Out"), "++-");
+        EXPECT_EQ(verdicts_after("BEGIN TRY " + drop + "END TRY BEGIN CATCH END CATCH DROP ROUTE Out"),
+                  "++-");
+        EXPECT_EQ(verdicts_after("USE Other " + drop + "USE Store DROP ROUTE Out"), "++-");
+    }
+}
+
+TEST(OtherErrors, EndOnlyTheirStatement) {
+    for (std::string const statement :
+         {"DROP QUEUE StockQueue", "ALTER QUEUE Gone WITH STATUS = ON", "CREATE QUEUE StockQueue"})
+        EXPECT_EQ(verdicts_after(statement + " DROP ROUTE Out"), "++-") << statement;
+}
+
+TEST(DropIfExists, FailsItsBatchForABrokerObject) {
+    for (std::string const object : {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "REMOTE SERVICE BINDING"}) {
+        auto const batch = "DROP ROUTE Out DROP " + object + " IF EXISTS Gone";
+        EXPECT_THAT(remarks_after(batch), ElementsAre(HasSubstr("message 156: DROP " + object)));
+        EXPECT_EQ(verdicts_after(batch), "+++") << object;
+    }
+    EXPECT_EQ(verdicts_after("DROP ROUTE Out DROP TABLE IF EXISTS Gone"), "++-");
+}
+
+TEST(Duplicate, OfAQueueOrContractIsAnError) {
+    EXPECT_THAT(remarks_after("CREATE QUEUE dbo.stockqueue"), ElementsAre(HasSubstr("2714: queue")));
+    EXPECT_THAT(remarks_after("USE Books CREATE QUEUE Store.dbo.StockQueue"),
+                ElementsAre(HasSubstr("2714: queue")));
+    EXPECT_THAT(remarks_after(terms + terms), ElementsAre(HasSubstr("2714: contract")));
+}
+
+TEST(Duplicate, IsNotReportedUnlessTheObjectCertainlyExists) {
+    for (auto const& script : std::vector<std::string>{
+             "CREATE QUEUE Other.StockQueue", "USE Books CREATE QUEUE StockQueue",
+             "USE Other CREATE QUEUE Q CREATE QUEUE Q" + terms + terms,
+             "CREATE QUEUE Q DROP QUEUE Q CREATE QUEUE Q",
+             "CREATE QUEUE Q" + perhaps + "DROP QUEUE Q CREATE QUEUE Q",
+             "CREATE QUEUE Q EXEC sp_rename 'Q', 'Old' CREATE QUEUE Q",
+             "BEGIN TRAN CREATE QUEUE Q" + terms + "ROLLBACK CREATE QUEUE Q" + terms, terms + perhaps + terms,
+             perhaps + terms + terms, terms + "DROP CONTRACT Terms" + terms,
+             terms + perhaps + "DROP CONTRACT Terms" + terms, terms + "EXEC ('DROP CONTRACT ' + @x)" + terms,
+             terms + "\nGO\nCREATE PROCEDURE Clean AS DROP CONTRACT Terms\nGO\nEXEC Clean" + terms,
+             terms + "USE master DROP DATABASE Store CREATE DATABASE Store USE Store" + terms})
+        EXPECT_THAT(remarks_after(script), IsEmpty()) << script;
+}
+
+TEST(Duplicate, IsNotReportedAfterASkippedTeardown) {
+    std::string const demo = "CREATE QUEUE Q" + terms +
+                             "CREATE SERVICE S ON QUEUE Q BEGIN DIALOG @h FROM SERVICE S TO SERVICE 'S' "
+                             "DROP SERVICE S DROP QUEUE Q DROP CONTRACT Terms";
+    auto const import = import_of(
+        {{"1.sql", "CREATE DATABASE Shop USE Shop " + demo}, {"2.sql", "USE Shop CREATE QUEUE Q" + terms}});
+    EXPECT_THAT(import.reported,
+                testing::Contains(testing::Field(&formats::Reported::message, HasSubstr("teardown"))));
+    for (auto const& one : import.reported) EXPECT_NE(one.weight(), Severity::error) << one.message;
+}
+
+TEST(AddContract, NeedsTheContract) {
+    std::string const add = " ALTER SERVICE Stock (ADD CONTRACT Terms)";
+    auto const is_missing = ElementsAre(HasSubstr("contract 'Terms' does not exist"));
+    EXPECT_THAT(remarks_after(add), is_missing);
+    EXPECT_THAT(remarks_after(terms + "DROP CONTRACT Terms" + add), is_missing);
+    EXPECT_THAT(remarks_after(terms + add), IsEmpty());
+    EXPECT_THAT(remarks_after(perhaps + terms + add), IsEmpty());
+    EXPECT_THAT(remarks_after(terms + "BEGIN TRAN DROP CONTRACT Terms ROLLBACK" + add), IsEmpty());
+}
+
+TEST(LateDefinition, PutsItsBatchInDoubt) {
+    for (std::string const definition :
+         {"CREATE PROC P AS SELECT 1", "CREATE OR ALTER VIEW V AS SELECT 1",
+          "ALTER FUNCTION F () RETURNS int", "CREATE TRIGGER T ON A AFTER INSERT AS PRINT 1",
+          "IF 1 = 0 BEGIN CREATE PROC P AS SELECT 1 END"}) {
+        SCOPED_TRACE(definition);
+        EXPECT_EQ(verdicts_after("DROP ROUTE Out " + definition + "\nGO\nDROP SERVICE Stock"), "-+?");
+        EXPECT_EQ(verdicts_after("EXEC ('DROP ROUTE Out " + definition + "') DROP SERVICE Stock"), "-+?");
+        EXPECT_THAT(remarks_after("DROP ROUTE Out " + definition, Severity::warning),
+                    ElementsAre(HasSubstr("add GO")));
+    }
+}
+
+TEST(LateDefinition, MayStopTheScriptAfterOnErrorExit) {
+    std::string const script = "PRINT 1 CREATE PROC P AS SELECT 1\nGO\nDROP ROUTE Out";
+    EXPECT_EQ(verdicts_after(script), "++-");
+    EXPECT_THAT(remarks_after(script, Severity::warning), IsEmpty());
+    EXPECT_EQ(verdicts_after(":on error exit\n" + script), "++?");
+}
+
+TEST(LateDefinition, IsNeitherAPermissionNorTheStartOfABatch) {
+    for (std::string const script : {"DROP ROUTE Out GRANT CREATE VIEW, CREATE PROCEDURE TO u",
+                                     "DROP ROUTE Out EXEC ('CREATE VIEW V AS SELECT 1')",
+                                     ":on error exit\n/* a */ CREATE PROC P AS SELECT 1\nGO\nDROP ROUTE Out"})
+        EXPECT_EQ(verdicts_after(script), "++-") << script;
+}
+
+TEST(Reversal, CountsOnlyOutsideTransactionsAndTry) {
+    auto const verdicts = [](std::string const& before, std::string const& after) {
+        return verdicts_after(perhaps + "BEGIN ALTER QUEUE StockQueue WITH STATUS = OFF " + before +
+                              " ALTER QUEUE StockQueue WITH STATUS = ON " + after + " END");
+    };
+    EXPECT_EQ(verdicts("", ""), "+++");
+    EXPECT_EQ(verdicts("BEGIN TRAN DELETE T COMMIT", ""), "+++");
+    EXPECT_EQ(verdicts("BEGIN TRAN", "ROLLBACK"), "?++");
+    EXPECT_EQ(verdicts("SET IMPLICIT_TRANSACTIONS ON", ""), "?++");
+    EXPECT_EQ(verdicts("BEGIN TRY DELETE T", "END TRY BEGIN CATCH END CATCH"), "?++");
+}
+
+}  // namespace
+}  // namespace ssbroute::scripts::errors
