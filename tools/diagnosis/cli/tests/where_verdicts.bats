@@ -96,7 +96,7 @@ answers() {
     for name in Ordrs orders; do
         created=$name answers 'cannot-tell sending-service-misspelled' ''
         created=$name answers 'blocked route-missing sending-service-misspelled' 'DROP ROUTE Peer;' '' OFF --fix "$name.fix.sql"
-        grep '^-- *CREATE ROUTE' "$name.fix.sql"
+        grep '^ *-- *CREATE ROUTE' "$name.fix.sql"
     done
     answers arrives '' 'CREATE SERVICE Ordrs ON QUEUE Inbox;'
 }
@@ -136,7 +136,7 @@ answers() {
     answers 'blocked route-missing' 'DROP ROUTE Peer;' '' OFF --fix fix.sql
     grep '^ *CREATE ROUTE' fix.sql
     answers 'blocked database-unavailable route-missing' 'DROP ROUTE Peer; ALTER DATABASE Parts SET READ_ONLY;' '' OFF --fix fix.sql
-    grep '^-- *CREATE ROUTE' fix.sql
+    grep '^ *-- *CREATE ROUTE' fix.sql
 }
 
 @test "a broker is not enabled, wherever its identifier is routed" {
@@ -146,8 +146,8 @@ answers() {
         answers 'blocked broker-disabled' "ALTER ROUTE Peer WITH BROKER_INSTANCE = '$guid', ADDRESS = 'TCP://$host:4022';" '' OFF \
             --instance shop=databases.csv --fix "$host.fix.sql"
     done
-    grep '^-- *ALTER DATABASE Sales SET ENABLE_BROKER' shop.fix.sql
-    grep '^-- *ALTER DATABASE Sales SET ENABLE_BROKER' production.fix.sql
+    grep '^ *-- *ALTER DATABASE Sales SET ENABLE_BROKER' shop.fix.sql
+    grep '^ *-- *ALTER DATABASE Sales SET ENABLE_BROKER' production.fix.sql
 }
 
 # local_dialog STATEMENTS: a dialog that is delivered within one database, and more statements.
