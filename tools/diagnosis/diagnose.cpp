@@ -18,7 +18,6 @@
 #include "diagnosis/preview.hpp"
 #include "diagnosis/question.hpp"
 #include "diagnosis/queue_evidence.hpp"
-#include "diagnosis/status/named_faults.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/walk/assumptions.hpp"
 #include "diagnosis/walk/export_time.hpp"

@@ -15,7 +15,7 @@
 #include "diagnosis/fixes/grading.hpp"
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/model/built_in_services.hpp"
-#include "diagnosis/status/named_faults.hpp"
+#include "diagnosis/status/status_check.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/gaps.hpp"
 #include "model/ascii.hpp"

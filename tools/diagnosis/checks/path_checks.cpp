@@ -19,7 +19,6 @@
 #include "diagnosis/lookup.hpp"
 #include "diagnosis/moves.hpp"
 #include "diagnosis/preview.hpp"
-#include "diagnosis/status/named_faults.hpp"
 #include "diagnosis/status/status_check.hpp"
 #include "diagnosis/topics.hpp"
 #include "diagnosis/walk/export_time.hpp"

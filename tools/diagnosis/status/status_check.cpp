@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "diagnosis/lookup.hpp"
-#include "diagnosis/status/named_faults.hpp"
 #include "diagnosis/status/waiting.hpp"
 #include "diagnosis/walk/export_time.hpp"
 #include "diagnosis/walk/first_outcomes.hpp"
@@ -15,6 +14,42 @@ namespace ssbroute::diagnosis {
 namespace {
 
 constexpr int disabled_sender_status = 9791;
+constexpr int missing_binding_status = 9727;
+
+// A failed connection needs the key in master instead.
+bool reports_master_key(std::string const& text) {
+    return security_fault(text) == SecurityFault::master_key && status_kind(text) == StatusKind::other;
+}
+
+// A server reports only its own faults. The numbers are those of sys.messages.
+bool is_named_by_status(Estate const& estate, Conversation const& waiting, Diagnostic const& fault) {
+    auto const& server = estate.server(waiting.server);
+    if (fault.server != server.name || symptom_of(estate, waiting) == Symptom::none) return false;
+    auto const text = waiting.transmission_status.value_or("");
+    auto const status = known_status(text) != nullptr ? *known_status(text) : KnownStatus{};
+    auto const inner = inner_error(text) != nullptr ? inner_error(text)->number : std::nullopt;
+    bool const is_unavailable_target =
+        status.number == 28012 &&
+        is_one_of(Site{waiting.server, fault.database}, estate.sites_with(waiting.message.to_service_name));
+    switch (fault.kind) {
+        case Kind::master_key_missing:
+        case Kind::master_key_not_openable: return reports_master_key(text);
+        case Kind::remote_service_binding_missing: return status.number == missing_binding_status;
+        case Kind::cross_database_not_trusted: return inner == 916;
+        case Kind::invalid_database_owner: return inner == 15517 || inner == 33009;
+        case Kind::endpoint_missing:
+        case Kind::endpoint_stopped: return status.number == 9666 || status.number == 9748;
+        case Kind::queue_disabled:  // only the target's is an error
+            return fault.severity == Severity::error && status.goes_with == GoesWith::local &&
+                   status.kind != StatusKind::temporary;
+        case Kind::broker_disabled: return is_unavailable_target;
+        case Kind::database_unavailable:
+            return is_unavailable_target ||
+                   (status.number == 28075 && fault.database == waiting.message.origin_database) ||
+                   ((status.number == 9788 || status.number == 9790) && fault.database == "msdb");
+        default: return false;
+    }
+}
 
 bool has_known_cause(WaitingMessage const& waiting) {
     return waiting.trip.is_blocked() ||
@@ -112,6 +147,19 @@ StatusCheck check_against_routes(WaitingMessage const& waiting, Waiting const& r
 }
 
 }  // namespace
+
+void confirm_by_status(Estate const& estate, Conversation const& waiting, Diagnostic& fault) {
+    if (!is_named_by_status(estate, waiting, fault)) return;
+    fault.severity = Severity::error;
+    fault.add_kept_note(explain_status(waiting.transmission_status.value_or("")).sentence);
+}
+
+bool is_known_to_be_encrypted(Conversation const& conversation) {
+    auto const text = conversation.transmission_status.value_or("");
+    auto const* status = known_status(text);
+    return conversation.dialog.is_encrypted.value_or(
+        reports_master_key(text) || (status != nullptr && status->number == missing_binding_status));
+}
 
 StatusCheck check_status(WaitingMessage const& waiting) {
     auto const& conversation = waiting.conversation;

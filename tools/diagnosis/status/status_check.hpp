@@ -1,4 +1,4 @@
-// Reports a transmission_status that the causes found in the configuration do not explain.
+// Matches a transmission_status with the faults found in the configuration, and reports it if none fits.
 #pragma once
 
 #include <optional>
@@ -34,5 +34,11 @@ struct StatusCheck {
 
 /// Compares the status with the routes that were live when it was exported.
 StatusCheck check_status(WaitingMessage const& waiting);
+
+/// If the status names the fault, makes the fault an error and adds the status as a note.
+void confirm_by_status(Estate const& estate, Conversation const& waiting, Diagnostic& fault);
+
+/// A transmission queue does not show the setting, but a status can show that the dialog needs encryption.
+bool is_known_to_be_encrypted(Conversation const& conversation);
 
 }  // namespace ssbroute::diagnosis

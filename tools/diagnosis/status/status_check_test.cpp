@@ -6,7 +6,7 @@
 
 #include "diagnosis/estate_testing.hpp"
 
-namespace ssbroute::test::named_faults_test {
+namespace ssbroute::test::status_check_test {
 namespace {
 
 using testing::Contains;
@@ -104,4 +104,4 @@ TEST_F(RemoteFault, AStatusShowsThatTheDialogNeedsABinding) {
 }
 
 }  // namespace
-}  // namespace ssbroute::test::named_faults_test
+}  // namespace ssbroute::test::status_check_test
