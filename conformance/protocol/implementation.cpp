@@ -166,13 +166,12 @@ void Implementation::log_end(ProcessExit const& ended) const {
 ProcessExit Implementation::await_exit() {
     bool const is_futile = limits_.exits->has(command_, ExitProblem::ignored_end_of_input);
     auto ended = end_process(is_futile ? no_wait : limits_.timeout);
-    if (ended.kind == ProcessExit::Kind::killed)
-        log_exit(
-            ExitProblem::ignored_end_of_input,
-            {fmt::format("was still running {} s after its input was closed, and was killed; exit at the "
-                         "end of the input, or increase --timeout",
-                         seconds(limits_.timeout)),
-             process_->error_tail()});
+    if (ended.kind == ProcessExit::Kind::overdue)
+        log_exit(ExitProblem::ignored_end_of_input,
+                 {fmt::format("was still running {} s after its input was closed, and {}; exit at the "
+                              "end of the input, or increase --timeout",
+                              seconds(limits_.timeout), ended.fate),
+                  process_->error_tail()});
     return ended;
 }
 

@@ -125,7 +125,7 @@ ProcessExit Process::end(ExitTimeouts timeouts, Stop const& stop) {
         wait(grace, input_finished_at_.value_or(Clock::now()) + timeouts.after_end_of_input,
              [&] { return has_exited(); });
     auto kind = child_.has_succeeded() ? ProcessExit::Kind::success : ProcessExit::Kind::failure;
-    if (!was_in_time) kind = ProcessExit::Kind::killed;
+    if (!was_in_time) kind = ProcessExit::Kind::overdue;
 
     child_.request_termination();
     bool const is_gone = wait(termination_grace, Clock::now() + timeouts.after_sigterm,
@@ -133,8 +133,10 @@ ProcessExit Process::end(ExitTimeouts timeouts, Stop const& stop) {
     auto const description = child_.end();
     // This reads the rest of both streams. The pipes close when the last killed process is gone.
     drain_until(Clock::now() + grace, [&] { return !has_open_stream(); });
-    return {kind, was_in_time ? description : "did not exit and was killed", !is_gone,
-            unread_.substr(taken_)};
+    std::string const fate =
+        has_open_stream() ? "may still be running outside its process group" : "was terminated";
+    return {kind, was_in_time ? description : "did not exit and " + fate, !is_gone, unread_.substr(taken_),
+            fate};
 }
 
 }  // namespace ssbroute::conformance

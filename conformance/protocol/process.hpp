@@ -31,7 +31,7 @@ enum class Waited : std::uint8_t {
 };
 
 struct ProcessExit {
-    enum class Kind : std::uint8_t { success, failure, killed };
+    enum class Kind : std::uint8_t { success, failure, overdue };
 
     Kind kind;
     /// Completes the sentence "the process ...".
@@ -40,6 +40,8 @@ struct ProcessExit {
     bool needed_sigkill = false;
     /// The start of the standard output that `read_line` did not return.
     std::string unread_output = {};
+    /// What became of a process that did not exit in time. Completes the same sentence.
+    std::string fate = {};
 };
 
 /// How long `Process::end` waits at each step.

@@ -68,7 +68,7 @@ TEST_F(ProcessTest, ALineCanBeTooLong) {
 TEST_F(ProcessTest, TimesOut) {
     auto process = Process::start("sleep 100").value();
     EXPECT_EQ(read(process, milliseconds(30)), Waited::timed_out);
-    EXPECT_EQ(process.end({}, stop).description, "did not exit and was killed");
+    EXPECT_EQ(process.end({}, stop).description, "did not exit and was terminated");
 }
 
 TEST_F(ProcessTest, StopsWhenAsked) {
@@ -116,7 +116,7 @@ TEST_F(ProcessTest, WaitsForASlowExitAndKeepsOnlyTheStartOfTheOutput) {
 TEST_F(ProcessTest, DoesNotWaitForTheExitAfterAStop) {
     auto process = Process::start("exec sleep 30").value();
     stop.request();
-    EXPECT_EQ(end(process), "did not exit and was killed");
+    EXPECT_EQ(end(process), "did not exit and was terminated");
 }
 
 TEST_F(ProcessTest, LetsADescendantHandleSigtermAfterTheShellHasExited) {
@@ -127,11 +127,18 @@ TEST_F(ProcessTest, LetsADescendantHandleSigtermAfterTheShellHasExited) {
     EXPECT_THAT(process.error_tail(), HasSubstr("cleaned up"));
 }
 
+TEST_F(ProcessTest, DoesNotClaimToHaveEndedAProcessInAnotherGroup) {
+    // `timeout` starts its own group. The loop ends when the process's output is closed.
+    auto process = Process::start("timeout 20 sh -c 'while echo running; do sleep 0.1; done'; exit").value();
+    ASSERT_EQ(read(process), Waited::line);
+    EXPECT_EQ(process.end({}, stop).fate, "may still be running outside its process group");
+}
+
 TEST_F(ProcessTest, KillsAProcessThatIgnoresSigterm) {
     auto process = Process::start("trap '' TERM; echo ready; sleep 30; echo survived >&2").value();
     ASSERT_EQ(read(process), Waited::line);
     auto const ended = process.end({}, stop);
-    EXPECT_EQ(ended.kind, ProcessExit::Kind::killed);
+    EXPECT_EQ(ended.kind, ProcessExit::Kind::overdue);
     EXPECT_TRUE(ended.needed_sigkill);
     EXPECT_EQ(process.error_tail(), "");
 }

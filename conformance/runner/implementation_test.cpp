@@ -241,7 +241,7 @@ TEST_F(ImplementationTest, DoesNotWaitAgainForACommandThatIgnoredTheEndOfItsInpu
     Implementation::Limits const limits{milliseconds(60'000)};
     std::string const command = "exec sleep 30 >&-";
     limits.exits->record(command, ExitProblem::ignored_end_of_input, {});
-    EXPECT_THAT(asked(command, 1, limits).faults.at(0).why, HasSubstr("was killed"));
+    EXPECT_THAT(asked(command, 1, limits).faults.at(0).why, HasSubstr("was terminated"));
 }
 
 TEST_F(ImplementationTest, DoesNotAwaitTheExitAfterATimeout) {

@@ -112,6 +112,7 @@ slow_server() {
 
 @test "an adapter that ignores the end of its input is awaited once, gets SIGTERM, and passes" {
     timeout=5 judged 0 "trap 'echo terminated >>log; exit' TERM; $router; sleep 3; echo awaited >>log; sleep 100"
-    warns_once 'was still running 5 s after its input was closed'
+    warns_once 'was still running 5 s after its input was closed, and was terminated'
+    [[ $stderr != *killed* ]]
     [ "$(xargs <log)" = 'awaited terminated terminated' ]
 }
