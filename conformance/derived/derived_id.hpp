@@ -14,9 +14,14 @@ constexpr bool is_derived(std::string_view case_id) {
     return case_id.starts_with(derived_prefix) && std::count(case_id.begin(), case_id.end(), '/') >= 3;
 }
 
+/// A derived timeline is a row of values, and has no golden case.
+constexpr bool is_derived_timeline(std::string_view case_id) {
+    return case_id.starts_with("derived/timelines/");
+}
+
 /// The golden case that a case was derived from, or the case itself.
 constexpr std::string_view original_of(std::string_view case_id) {
-    if (!is_derived(case_id)) return case_id;
+    if (!is_derived(case_id) || is_derived_timeline(case_id)) return case_id;
     case_id.remove_prefix(derived_prefix.size());
     return case_id.substr(0, case_id.rfind('/'));
 }

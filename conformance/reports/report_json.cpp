@@ -50,6 +50,7 @@ OrderedJson write_case(CaseReport const& one, Suite suite) {
     if (one.known != Known::no) value["known"] = true;
     if (one.known == Known::newer_than_list) value["newer_than_list"] = true;
     if (is_failure(one.verdict) && one.some_reading_permits) value["some_reading_permits"] = true;
+    if (one.fails_deliveries) value["fails_deliveries"] = true;
     if (one.is_only_inconsistent) value["only_inconsistent"] = true;
     if (one.needs_profile) value["needs_profile"] = true;
     if (!one.convention.empty()) value["optional"] = one.convention;
@@ -262,6 +263,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
                                 "verdict",
                                 "explanation",
                                 "some_reading_permits",
+                                "fails_deliveries",
                                 "only_inconsistent",
                                 "known",
                                 "standard_error",
@@ -301,6 +303,7 @@ Expected<CaseReport> read_case(Json const& value, Suite suite) {
     if (!one.was_asked) one.known = Known::no;
     one.tested_rules = reader.list("tested_rules", reader.find("tested_rules"), read_rule);
     one.some_reading_permits = reader.flag("some_reading_permits", false);
+    one.fails_deliveries = reader.flag("fails_deliveries", false);
     one.is_only_inconsistent = reader.flag("only_inconsistent", false);
     one.needs_profile = reader.flag("needs_profile", false);
     one.transcribes = reader.text("transcribes").value_or("");

@@ -2,6 +2,8 @@
 
 #include <cstddef>
 
+#include "conformance/generation/timelines/rows.hpp"
+
 namespace ssbroute::conformance {
 namespace {
 
@@ -14,11 +16,15 @@ CaseStatus status_of_case(CaseReport const& one) {
     }
     status.was_asked = one.was_asked;
     status.evidence = one.evidence;
+    status.fails_deliveries = one.fails_deliveries;
     return status;
 }
 
+// Every valid row exists, even if the suite does not list it.
 NamesMissingCase missing_from(CaseIds const& existing) {
-    return [&existing](KnownFailure const& line) { return line.is_missing_from(existing); };
+    return [&existing](KnownFailure const& line) {
+        return line.is_missing_from(existing) && !generation::rows::row_with_id(line.cases);
+    };
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include "conformance/derived/built_in_cases.hpp"
 #include "conformance/derived/edition.hpp"
+#include "conformance/verdicts/sampling_plan.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -333,6 +334,85 @@ TEST(RecordedAnswers, MustNameAReadingAndOneOfItsAnswers) {
     for (auto const* line : {"reading", "reading expiry-instant", "reading expiry-instant=drop",
                              "reading expiry=live", "reading expiry-instant=live a/b a/c"})
         EXPECT_FALSE(parse_known_failures("k", line)) << line;
+}
+
+std::string const timelines_header = section_header(Suite::timelines, current_edition) + "\n";
+
+Report timeline_report(std::string const& case_id, Verdict verdict, bool fails_deliveries = false) {
+    auto report = report_of_verdicts({{case_id, verdict}});
+    report.suite = Suite::timelines;
+    report.cases[0].fails_deliveries = fails_deliveries;
+    return report;
+}
+
+TEST(KnownFailures, NeedTheirOwnLineForWrongDeliveries) {
+    auto const wrong_step = timeline_report("a/b", Verdict::violates);
+    auto loss = timeline_report("a/b", Verdict::violates, true);
+    auto const steps = timelines_header + "violates a/b # why\n";
+    auto const deliveries = timelines_header + "misdelivers a/b # why\n";
+    EXPECT_THAT(changes_for(steps, wrong_step), IsEmpty());
+    EXPECT_THAT(changes_for(deliveries, loss), IsEmpty());
+    EXPECT_THAT(changes_for(deliveries, wrong_step),
+                ElementsAre("k:2: change `misdelivers a/b` to `violates a/b`"));
+    EXPECT_EQ(updated_text(steps, loss), deliveries);
+    EXPECT_EQ(updated_text(deliveries, wrong_step), steps);
+    EXPECT_THAT(applied_text(steps, loss), ElementsAre("k:2: change `violates a/b` to `misdelivers a/b`"));
+    EXPECT_EQ(loss.cases[0].known, Known::no);
+}
+
+TEST(KnownFailures, ExcuseWrongDeliveriesAsViolationsUntilEditionNine) {
+    auto const loss = timeline_report("a/b", Verdict::violates, true);
+    for (std::string const section : {"complete timelines edition 9\n", ""})
+        EXPECT_THAT(changes_for(section + "violates a/b\n", loss), IsEmpty());
+    EXPECT_EQ(updated_text("complete timelines edition 9\nviolates a/b\n", loss),
+              timelines_header + "misdelivers a/b\n");
+}
+
+TEST(KnownFailures, RepeatACaseUntilItsDeliveriesAreWrongAsListed) {
+    auto const listed = parse_known_failures("k", "misdelivers a/b").value().listed_verdicts();
+    for (bool const fails_deliveries : {false, true}) {
+        auto const report = timeline_report("a/b", Verdict::violates, fails_deliveries);
+        EXPECT_NE(SamplingPlan(Sampled::listed_cases, listed).next_round(status_of(report)).has_value(),
+                  fails_deliveries);
+    }
+}
+
+TEST(KnownFailures, KeepTheLineOfAValidRowThatTheSuiteLacks) {
+    auto const report = timeline_report("derived/timelines/idle/no-fault", Verdict::conforms);
+    auto const list = timelines_header + "violates derived/timelines/delayed/no-fault+idle-day\n";
+    EXPECT_THAT(changes_for(list, report), IsEmpty());
+    EXPECT_EQ(updated_text(list + "violates derived/timelines/idle/failover-at-sender\n", report), list);
+}
+
+Report report_showing(std::string const& case_id, PartialProfile answer) {
+    auto report = timeline_report(case_id, answer.answers == 0 ? Verdict::conforms : Verdict::contested);
+    report.cases[0].evidence = {{answer.fixed, {answer.answers}}};
+    return report;
+}
+
+TEST(RecordedAnswers, AreKeptIfTheirRowWasSkipped) {
+    auto const list = timelines_header + "reading both-claim=neither derived/timelines/idle/no-fault\n";
+    auto const report = report_showing("timelines/a/b", {bit(delivery::ReadingOverTime::both_claim), 0});
+    EXPECT_EQ(updated_text(list, report), list + "reading both-claim=either timelines/a/b\n");
+}
+
+TEST(RecordedAnswers, AreImpliedIfNoHistoryCanShowThem) {
+    using enum delivery::ReadingOverTime;
+    for (auto const reading : {bit(fruitless_request), bit(role_given_up)}) {
+        auto const changed = report_showing("a/b", {reading, reading});
+        auto const line = "reading " + text(PartialProfile{reading, reading}) + " a/b";
+        EXPECT_THAT(changes_for(timelines_header, changed), ElementsAre(HasSubstr("add `" + line + "`")));
+        EXPECT_EQ(updated_text(timelines_header, changed), timelines_header + line + "\n");
+        EXPECT_THAT(changes_for(timelines_header + line, changed), IsEmpty());
+        EXPECT_THAT(changes_for("complete timelines edition 9\n", changed), IsEmpty());
+        auto declared = changed;
+        declared.declared = {reading, reading};
+        EXPECT_THAT(changes_for(timelines_header, declared), IsEmpty());
+    }
+    auto preferred = timeline_report("a/b", Verdict::conforms);
+    EXPECT_EQ(updated_text("", preferred), timelines_header);
+    EXPECT_THAT(applied_text(timelines_header, preferred), IsEmpty());
+    EXPECT_EQ(preferred.recorded_answers, (PartialProfile{bit(fruitless_request) | bit(role_given_up), 0}));
 }
 
 // After an edition is pinned, the first new case must also increase `current_edition`.

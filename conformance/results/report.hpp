@@ -70,6 +70,8 @@ struct CaseReport {
     bool needs_profile = false;
     /// The rules that the case's group tests, even if they do not apply to this case.
     std::vector<std::string_view> tested_rules = {};
+    /// Whether the failure in `explanation` includes wrong deliveries, as in Judgement.
+    bool fails_deliveries = false;
 };
 
 enum class Held : std::uint8_t { no, yes };
@@ -215,8 +217,10 @@ struct Summary {
     /// parsed.
     ReadingProfile profile;
     std::vector<Cause> causes;
-    /// For timelines, only `smallest_timeline` finds one.
+    /// For timelines, only `find_smallest_timeline` finds one.
     std::optional<SmallestFailure> smallest_failure;
+    /// Paragraphs about the first failure of a run on timelines. They are shown before the causes.
+    std::vector<std::string> hints;
     /// The wording of each rule, by id. The caller adds it, because the kit does not embed the specification.
     std::map<std::string, std::string, std::less<>> rule_texts;
     /// The paragraphs that open the terminal's report, as plain text. The caller adds them too.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 namespace ssbroute::conformance {
 namespace {
@@ -25,10 +26,12 @@ bool count_repeated_reply(CaseReport& report, OrFault<Response> const& reply) {
 
 void add_reply(CaseReport& report, SuiteCase const& asked, OrFault<Response> const& reply,
                Judgement const& judgement) {
-    bool const ranks_higher =
-        judgement.verdict == report.verdict && report.some_reading_permits && !judgement.some_reading_permits;
+    bool const ranks_higher = judgement.verdict == report.verdict &&
+                              std::pair(judgement.fails_deliveries, !judgement.some_reading_permits) >
+                                  std::pair(report.fails_deliveries, !report.some_reading_permits);
     if (report.seen.empty() || judgement.verdict > report.verdict || ranks_higher) {
         report.some_reading_permits = judgement.some_reading_permits;
+        report.fails_deliveries = judgement.fails_deliveries;
         report.verdict = judgement.verdict;
         report.explanation = judgement.explanation;
         report.violated_rule = judgement.violated_rule;

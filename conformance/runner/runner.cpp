@@ -33,7 +33,7 @@ struct Answer {
 bool is_listed_as_known(RunOptions const& options, std::string const& case_id) {
     auto const is_listed = [&](std::string_view listed_id) {
         auto const line = options.known.find(listed_id);
-        return line != options.known.end() && line->second != Verdict::differs;
+        return line != options.known.end() && line->second.verdict != Verdict::differs;
     };
     return is_listed(case_id) || is_listed(original_of(case_id));
 }

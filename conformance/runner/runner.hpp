@@ -3,7 +3,6 @@
 
 #include <cstddef>
 #include <functional>
-#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -14,6 +13,7 @@
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/results/report.hpp"
 #include "conformance/runner/suite_case.hpp"
+#include "conformance/verdicts/known_list.hpp"
 
 namespace ssbroute::conformance {
 
@@ -28,7 +28,7 @@ struct RunOptions {
     PartialProfile declared;
     /// The run ends after so many failures, of cases that are not among `known`.
     std::optional<std::size_t> most_failures;
-    std::map<std::string, Verdict, std::less<>> known;
+    ListedVerdicts known;
     bool requires_optional = false;
     delivery::Timing timing = {};
     /// An unsupported case fails the run, unless it is known.

@@ -42,7 +42,7 @@ CaseIds decision_ids(bool with_derived) {
 
 bool names_missing_case(KnownFailure const& line) {
     // A list can be shared with the other suites, whose cases are not in this library.
-    if (line.cases.starts_with("derived/timelines/")) return false;
+    if (is_derived_timeline(line.cases)) return false;
     static auto const golden = decision_ids(false);
     if (!may_match_derived(line.cases) || line.names_any(golden)) return line.is_missing_from(golden);
     static auto const all = decision_ids(true);

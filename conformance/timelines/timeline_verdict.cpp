@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "conformance/verdicts/outcome_text.hpp"
+#include "conformance/verdicts/profile_search.hpp"
 #include "delivery/judge/judge.hpp"
 #include "delivery/simulation/histories.hpp"
 #include "delivery/timeline/observation_words.hpp"
@@ -79,6 +80,10 @@ struct GivenHistories {
         return {};
     }
 
+    [[nodiscard]] std::string pointer(std::size_t index) const {
+        return is_whole_set ? fmt::format("/histories/{}", index) : "/history";
+    }
+
     // Inferring readings judges the histories once for each combination of answers, so it is limited to short
     // ones, unless the answers in force reject them.
     [[nodiscard]] bool is_long() const {
@@ -132,8 +137,7 @@ public:
                     "the rules permit this history, but the case lists only others, and "
                     "one of those breaks a rule"};
         if (found.is_undecided) return {Verdict::unsupported, found.reason};
-        auto const pointer = given.is_whole_set ? fmt::format("/histories/{}", index) : "/history";
-        return {Verdict::violates, words_of(found, history, pointer),
+        return {Verdict::violates, words_of(found, history, given.pointer(index)),
                 found.rules.empty() ? std::string_view() : found.rules.front(),
                 WrongStep{index, found.place}};
     }
@@ -227,6 +231,35 @@ Judgement judge_rejected(GoldenTimeline const& golden, GivenHistories const& giv
     return judgement;
 }
 
+// Whether some history has wrong deliveries, whichever answers the open readings get.
+bool always_fails_deliveries(delivery::Timeline const& timeline, GivenHistories const& given,
+                             PartialProfile const& declared, Timing timing, Stop const& stop) {
+    for (ProfileSearch search(declared.answers); !search.is_finished() && !stop.requested();) {
+        Answers consulted = 0;
+        auto profile = profile_over_time(search.current());
+        profile.consulted = &consulted;
+        auto const fails = [&](History const& one) {
+            return fails_deliveries(timeline, profile, one, {timing, given.level});
+        };
+        if (std::none_of(given.histories.begin(), given.histories.end(), fails)) return false;
+        search.advance(declared.open_among(consulted));
+    }
+    return true;
+}
+
+// The explanation names only the first wrong step, which can hide a lost message.
+void explain_deliveries(Judgement& judgement, delivery::Timeline const& timeline, GivenHistories const& given,
+                        ProfileOverTime const& profile, Timing timing) {
+    for (std::size_t i = 0; i < given.histories.size(); ++i) {
+        auto const found = check(timeline, profile, given.histories[i], {timing, Level::deliveries});
+        if (found.verdict == delivery::Check::Verdict::permitted) continue;
+        if (judgement.explanation.find(found.reason) == std::string::npos)
+            judgement.explanation +=
+                "; the deliveries are wrong too: " + words_of(found, given.histories[i], given.pointer(i));
+        return;
+    }
+}
+
 Judgement judge_histories(GoldenTimeline const& golden, Response const& response,
                           PartialProfile const& declared, Timing timing, Stop const& stop,
                           std::string const& explanation) {
@@ -242,6 +275,9 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
         judgement =
             judge_rejected(golden, given, permitted, match.fit, fits, declared, timing, stop, explanation);
     judgement.evidence = fits.evidence();
+    judgement.fails_deliveries = judgement.verdict == Verdict::violates &&
+                                 always_fails_deliveries(golden.timeline, given, declared, timing, stop);
+    if (judgement.fails_deliveries) explain_deliveries(judgement, golden.timeline, given, profile, timing);
     return judgement;
 }
 

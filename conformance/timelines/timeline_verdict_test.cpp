@@ -131,6 +131,28 @@ TEST_F(ReadingEvidence, ComesWithTheVerdictOnALongContestedHistory) {
     EXPECT_EQ(judgement.evidence, (Evidence{at_once, {at_once}}));
 }
 
+// After a wrong step, the message is delivered to a database that has the identifier but not the service.
+TEST(TimelineVerdict, DeliveriesAreWrongOnlyIfNoOpenReadingPermitsThem) {
+    auto json = formats::parse_json(delayed_message).value();
+    auto& shop = json["instances"][0]["instance"]["databases"][0];
+    shop["routes"] = formats::parse_json(R"([{"name": "Here", "address": "LOCAL"}])").value();
+    shop["service_broker_guid"] = json["conversations"][0]["to_broker_instance"] =
+        "00000001-abcd-4111-8111-111111111111";
+    formats::GoldenTimeline const own{"", "", "", formats::read_timeline(json).value(), {}, {}, {}, {}};
+    History history = {expires.front(), only(ObservationKind::deliver).front()};
+    history.back().object = "Shop";
+
+    auto const open = judge(own, OneHistory{history});
+    EXPECT_EQ(open.verdict, Verdict::violates);
+    EXPECT_FALSE(open.fails_deliveries);
+    PartialProfile const not_found{bit(Reading::identified_database_without_service), 0};
+    auto const declared = judge(own, OneHistory{history}, not_found);
+    EXPECT_TRUE(declared.fails_deliveries);
+    EXPECT_THAT(declared.explanation, HasSubstr("the deliveries are wrong too: not permitted at /history/1"));
+    EXPECT_FALSE(judge(own, OneHistory{expires}, not_found).fails_deliveries);
+    EXPECT_TRUE(judge(own, AllHistories{{expires, history}}, not_found).fails_deliveries);
+}
+
 TEST(TimelineVerdict, NoHistoryIsNoViolation) {
     EXPECT_EQ(judge(golden(), Unsupported{"timelines"}).verdict, Verdict::unsupported);
     EXPECT_EQ(judge(golden(), Refused{"no"}).verdict, Verdict::error);

@@ -82,7 +82,7 @@ std::size_t KnownFailures::edition(Suite suite) const {
 
 ListedVerdicts KnownFailures::listed_verdicts() const {
     ListedVerdicts listed;
-    for (auto const& failure : failures) listed.emplace(failure.cases, failure.verdict);
+    for (auto const& failure : failures) listed.emplace(failure.cases, failure.listed());
     return listed;
 }
 
@@ -133,15 +133,17 @@ Expected<KnownFailures> parse_known_failures(std::string const& path, std::strin
             known.answers.push_back({number, *answer, words.size() == 3 ? words[2] : "", section});
             continue;
         }
-        auto const verdict = verdict_with_id(words[0]);
+        bool const fails_deliveries = words[0] == ListedVerdict{Verdict::violates, true}.word();
+        auto const verdict = fails_deliveries ? Verdict::violates : verdict_with_id(words[0]);
         if (words.size() != 2 || !verdict || *verdict < Verdict::differs)
             return tl::unexpected(
                 Error{place,
                       fmt::format(
-                          "expected VERDICT CASE with a failing verdict or differs, "
+                          "expected VERDICT CASE with a failing verdict, misdelivers or differs, "
                           "unsupported PATTERN, reading ID=ANSWER, or complete SUITE [edition N]; found '{}'",
                           shortened(line))});
-        auto const& failure = known.failures.emplace_back(KnownFailure{number, *verdict, words[1], section});
+        auto const& failure =
+            known.failures.emplace_back(KnownFailure{number, *verdict, words[1], section, fails_deliveries});
         auto const scope = failure.has_wildcards() ? section : std::nullopt;
         if (auto const [earlier, is_new] = listed.emplace(std::pair(words[1], scope), number); !is_new)
             return tl::unexpected(

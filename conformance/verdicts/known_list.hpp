@@ -7,6 +7,8 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "conformance/verdicts/readings.hpp"
@@ -19,6 +21,19 @@ namespace ssbroute::conformance {
 
 using CaseIds = std::set<std::string, std::less<>>;
 
+/// The first word of a case's line: a verdict, or `misdelivers` for `violates` with wrong deliveries.
+struct ListedVerdict {
+    Verdict verdict = Verdict::conforms;
+    bool fails_deliveries = false;
+
+    [[nodiscard]] std::string_view word() const { return fails_deliveries ? "misdelivers" : id(verdict); }
+
+    friend bool operator==(ListedVerdict, ListedVerdict) = default;
+    friend bool operator<(ListedVerdict a, ListedVerdict b) {
+        return std::pair(a.verdict, a.fails_deliveries) < std::pair(b.verdict, b.fails_deliveries);
+    }
+};
+
 /// A line of the file: `VERDICT CASE`, or `unsupported PATTERN`; `#` begins a comment.
 struct KnownFailure {
     std::size_t line;
@@ -28,7 +43,9 @@ struct KnownFailure {
     /// The suite of the last `complete` line above it. A pattern applies only to that suite, and only that
     /// suite can tell that a case no longer exists.
     std::optional<Suite> section = std::nullopt;
+    bool fails_deliveries = false;
 
+    [[nodiscard]] ListedVerdict listed() const { return {verdict, fails_deliveries}; }
     [[nodiscard]] bool has_wildcards() const;
     [[nodiscard]] bool names_any(CaseIds const& ids) const;
     /// Whether the line names none of these cases, although one has the same text before the first `/`. Other
@@ -50,7 +67,7 @@ struct RecordedAnswer {
 };
 
 /// The verdict of each line, by its id or pattern.
-using ListedVerdicts = std::map<std::string, Verdict, std::less<>>;
+using ListedVerdicts = std::map<std::string, ListedVerdict, std::less<>>;
 
 struct KnownFailures {
     std::string file;

@@ -23,25 +23,26 @@ bool is_wrong_outcome(Verdict verdict) {
 
 // A tolerated reply also matches the failing verdict that it gets with --optional, so one list serves both
 // runs.
-bool matches_line(CaseStatus const& one, Verdict listed) {
-    if (one.verdict == listed) return true;
+bool matches_line(CaseStatus const& one, ListedVerdict listed, std::size_t edition) {
+    if (one.listed() == listed) return true;
+    if (edition < first_edition_listing_deliveries && listed == ListedVerdict{one.verdict}) return true;
     if (!one.is_tolerated()) return false;
-    return one.has_error ? listed == Verdict::error : is_wrong_outcome(listed);
+    return one.has_error ? listed.verdict == Verdict::error : is_wrong_outcome(listed.verdict);
 }
 
 // The lines of a list, indexed because both the lines and the cases can number thousands.
 class Entries {
 public:
     Entries() = default;
-    Entries(std::vector<KnownFailure> const& failures, Suite suite) {
+    Entries(std::vector<KnownFailure> const& failures, Suite suite, std::size_t edition) : edition_(edition) {
         for (auto const& failure : failures) {
             if (!failure.has_wildcards())
-                verdicts_.emplace(failure.cases, failure.verdict);
+                verdicts_.emplace(failure.cases, failure.listed());
             else if (failure.section.value_or(suite) == suite)
                 unsupported_patterns_.push_back(failure.cases);
         }
     }
-    void add(CaseStatus const& one) { verdicts_.emplace(one.id, one.verdict); }
+    void add(CaseStatus const& one) { verdicts_.emplace(one.id, one.listed()); }
 
     [[nodiscard]] bool names(std::string_view case_id) const { return verdicts_.contains(case_id); }
 
@@ -51,22 +52,23 @@ public:
     }
 
     // The verdict of the case's line, or else of its original's.
-    [[nodiscard]] Verdict verdict_of(CaseStatus const& one) const {
+    [[nodiscard]] ListedVerdict verdict_of(CaseStatus const& one) const {
         auto found = verdicts_.find(one.id);
         if (found == verdicts_.end()) found = verdicts_.find(original_of(one.id));
-        return found == verdicts_.end() ? Verdict::conforms : found->second;
+        return found == verdicts_.end() ? ListedVerdict() : found->second;
     }
 
 private:
     [[nodiscard]] bool list(std::string_view case_id, CaseStatus const& one) const {
         if (auto const found = verdicts_.find(case_id);
-            found != verdicts_.end() && matches_line(one, found->second))
+            found != verdicts_.end() && matches_line(one, found->second, edition_))
             return true;
         return one.verdict == Verdict::unsupported &&
                std::any_of(unsupported_patterns_.begin(), unsupported_patterns_.end(),
                            [&](std::string const& pattern) { return matches_glob(pattern, case_id); });
     }
 
+    std::size_t edition_ = current_edition;
     ListedVerdicts verdicts_;
     std::vector<std::string> unsupported_patterns_;
 };
@@ -74,16 +76,19 @@ private:
 AnswerComparison compare_listed_answers(RunStatus const& run, KnownFailures const& known,
                                         Entries const& entries, NamesMissingCase const& is_missing) {
     return compare_answers(
-        run, known, [&](CaseStatus const& one) { return is_failure(entries.verdict_of(one)); }, is_missing);
+        run, known, [&](CaseStatus const& one) { return is_failure(entries.verdict_of(one).verdict); },
+        is_missing);
 }
 
-// Whether answers in the part of the suite that was not run could turn the verdict into `violates`.
-bool may_be_overruled(RunStatus const& run, CaseStatus const& one, AnswerComparison const& answers) {
-    return run.is_partial && (one.verdict == Verdict::contested ||
-                              (one.verdict == Verdict::conforms && answers.conflicts_with(one)));
+// Whether answers in the part of the suite that was not run could turn the verdict into a listed `violates`.
+bool may_be_overruled(RunStatus const& run, CaseStatus const& one, ListedVerdict listed,
+                      AnswerComparison const& answers) {
+    return run.is_partial && listed == ListedVerdict{Verdict::violates} &&
+           (one.verdict == Verdict::contested ||
+            (one.verdict == Verdict::conforms && answers.conflicts_with(one)));
 }
 
-std::string case_line(CaseStatus const& one) { return fmt::format("{} {}", id(one.verdict), one.id); }
+std::string case_line(CaseStatus const& one) { return fmt::format("{} {}", one.listed().word(), one.id); }
 
 struct LineChange {
     std::string advice;
@@ -96,12 +101,12 @@ class LineChecker {
 public:
     // `is_described` selects the cases that the list must describe.
     LineChecker(RunStatus const& run, AnswerComparison const& answers, NamesMissingCase const& is_missing,
-                bool lists_tolerated, bool lists_unsupported,
+                std::size_t edition, bool lists_unsupported,
                 std::function<bool(CaseStatus const&)> const& is_described)
         : run_(run),
           answers_(answers),
           is_missing_(is_missing),
-          lists_tolerated_(lists_tolerated),
+          edition_(edition),
           lists_unsupported_(lists_unsupported) {
         for (std::size_t i = 0; i < run.cases.size(); ++i)
             if (run.cases[i].was_asked && is_described(run.cases[i])) places_.emplace(run.cases[i].id, i);
@@ -109,7 +114,7 @@ public:
 
     // Returns nullopt if the line holds.
     [[nodiscard]] std::optional<LineChange> change_to(KnownFailure const& failure) const {
-        auto const line = [&] { return fmt::format("`{} {}`", id(failure.verdict), failure.cases); };
+        auto const line = [&] { return fmt::format("`{} {}`", failure.listed().word(), failure.cases); };
         bool const is_for_suite = failure.section.value_or(run_.suite) == run_.suite;
         if (is_for_suite && is_missing_(failure))
             return LineChange{fmt::format("remove {}: there is no such case", line())};
@@ -124,7 +129,7 @@ public:
         auto const found = places_.find(failure.cases);
         if (found == places_.end()) return std::nullopt;
         auto const& one = run_.cases[found->second];
-        if (matches_line(one, failure.verdict) || may_hold_in_another_run(one, failure.verdict))
+        if (matches_line(one, failure.listed(), edition_) || may_hold_in_another_run(one, failure.listed()))
             return std::nullopt;
         if (needs_line(one))
             return LineChange{fmt::format("change {} to `{}`", line(), case_line(one)), &one};
@@ -133,21 +138,23 @@ public:
 
 private:
     [[nodiscard]] bool needs_line(CaseStatus const& one) const {
-        return TalliedCase{one.verdict}.fails(lists_unsupported_) || (lists_tolerated_ && one.is_tolerated());
+        return TalliedCase{one.verdict}.fails(lists_unsupported_) ||
+               (edition_ >= first_edition_listing_tolerated && one.is_tolerated());
     }
 
-    [[nodiscard]] bool may_hold_in_another_run(CaseStatus const& one, Verdict listed) const {
+    [[nodiscard]] bool may_hold_in_another_run(CaseStatus const& one, ListedVerdict listed) const {
         // A run with --optional needs the line.
-        if (one.verdict == Verdict::differs) return is_failure(listed) && one.is_optional;
+        if (one.verdict == Verdict::differs) return is_failure(listed.verdict) && one.is_optional;
         // A run without --optional can tolerate the reply.
-        if (listed == Verdict::differs) return one.verdict == Verdict::contested && run_.requires_optional;
-        return listed == Verdict::violates && may_be_overruled(run_, one, answers_);
+        if (listed.verdict == Verdict::differs)
+            return one.verdict == Verdict::contested && run_.requires_optional;
+        return may_be_overruled(run_, one, listed, answers_);
     }
 
     RunStatus const& run_;
     AnswerComparison const& answers_;
     NamesMissingCase const& is_missing_;
-    bool lists_tolerated_;
+    std::size_t edition_;
     bool lists_unsupported_;
     std::map<std::string_view, std::size_t> places_;
 };
@@ -197,7 +204,11 @@ void report_answers(AnswerComparison const& answers, std::string const& file, Li
                         one.replacement.empty() ? fmt::format("remove `{}`: the answer has changed", line)
                                                 : fmt::format("change `{}` to `{}`", line, one.replacement)));
     }
-    if (!answers.unrecorded.empty() && answers.standing.empty() && answers.contradicted.empty())
+    for (auto const& line : answers.required)
+        result.changes.push_back(
+            fmt::format("{}: add `{}`: the answer is not the preferred one", file, line));
+    if (answers.unrecorded.size() > answers.required.size() && answers.standing.empty() &&
+        answers.contradicted.empty())
         result.notes.push_back(file +
                                " records no answers to readings; run --update-known, so that a changed "
                                "answer fails the run");
@@ -207,15 +218,15 @@ void report_answers(AnswerComparison const& answers, std::string const& file, Li
 
 ListComparison compare_with_list(RunStatus const& run, KnownFailures const& known,
                                  NamesMissingCase const& is_missing, EditionOf const& edition) {
-    Entries const entries(known.failures, run.suite);
     auto const listed_edition = known.edition(run.suite);
+    Entries const entries(known.failures, run.suite, listed_edition);
     bool const lists_tolerated = listed_edition >= first_edition_listing_tolerated;
     auto const is_new = [&](CaseStatus const& one) {
         return known.complete.contains(run.suite) && !entries.names(one.id) &&
                edition(std::string(one.id)) > listed_edition;
     };
     auto const answers = compare_listed_answers(run, known, entries, is_missing);
-    LineChecker const checker(run, answers, is_missing, lists_tolerated, run.is_strict,
+    LineChecker const checker(run, answers, is_missing, listed_edition, run.is_strict,
                               [&](CaseStatus const& one) { return !is_new(one) && run.is_required(one); });
 
     ListComparison result;
@@ -238,8 +249,7 @@ ListComparison compare_with_list(RunStatus const& run, KnownFailures const& know
         auto& excuse = result.known.emplace_back(Known::no);
         if (!one.was_asked) continue;
         // A merge of shards can overrule the case.
-        if (entries.cover(one) ||
-            (entries.verdict_of(one) == Verdict::violates && may_be_overruled(run, one, answers))) {
+        if (entries.cover(one) || may_be_overruled(run, one, entries.verdict_of(one), answers)) {
             excuse = Known::yes;
         } else if (one.is_tolerated()) {
             if (lists_tolerated && !is_new(one))
@@ -269,8 +279,9 @@ std::string updated_list(RunStatus const& run, KnownFailures const& known,
     else if (known.edition(run.suite) < current_edition)
         editor.replace(old->second, header);
 
-    auto const earlier_answers = compare_listed_answers(run, known, {known.failures, run.suite}, is_missing);
-    LineChecker const checker(run, earlier_answers, is_missing, true, true,
+    auto const earlier_answers =
+        compare_listed_answers(run, known, {known.failures, run.suite, current_edition}, is_missing);
+    LineChecker const checker(run, earlier_answers, is_missing, current_edition, true,
                               [](CaseStatus const&) { return true; });
     std::vector<KnownFailure> kept;
     for (auto failure : known.failures) {
@@ -279,10 +290,11 @@ std::string updated_list(RunStatus const& run, KnownFailures const& known,
                            change->replacement == nullptr ? "" : case_line(*change->replacement));
             if (change->replacement == nullptr) continue;
             failure.verdict = change->replacement->verdict;
+            failure.fails_deliveries = change->replacement->listed().fails_deliveries;
         }
         kept.push_back(std::move(failure));
     }
-    Entries entries(kept, run.suite);
+    Entries entries(kept, run.suite, current_edition);
     for (auto const& one : run.cases) {
         if ((one.verdict < Verdict::unsupported && !one.is_tolerated()) || entries.cover(one)) continue;
         entries.add(one);

@@ -13,6 +13,8 @@ namespace ssbroute::conformance {
 
 /// From this edition on, a section lists tolerated replies.
 inline constexpr std::size_t first_edition_listing_tolerated = 6;
+/// From this edition on, a `violates` line does not excuse wrong deliveries.
+inline constexpr std::size_t first_edition_listing_deliveries = 10;
 
 /// The edition of the built-in cases that added a case; 1 for a user's own cases.
 using EditionOf = std::function<std::size_t(std::string const& case_id)>;

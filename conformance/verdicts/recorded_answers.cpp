@@ -1,6 +1,7 @@
 #include "conformance/verdicts/recorded_answers.hpp"
 
 #include <algorithm>
+#include <cstddef>
 #include <string_view>
 #include <utility>
 #include <variant>
@@ -8,6 +9,15 @@
 #include "conformance/derived/derived_id.hpp"
 
 namespace ssbroute::conformance {
+namespace {
+
+// The other answers to these readings only permit more histories, so no history shows the preferred ones.
+constexpr Answers one_sided_readings =
+    bit(delivery::ReadingOverTime::fruitless_request) | bit(delivery::ReadingOverTime::role_given_up);
+// From this edition on, a section for timelines implies those preferred answers.
+constexpr std::size_t first_edition_implying_answers = 10;
+
+}  // namespace
 
 bool AnswerComparison::conflicts_with(CaseStatus const& one) const {
     return std::any_of(one.evidence.begin(), one.evidence.end(), [&](Evidence const& evidence) {
@@ -17,7 +27,7 @@ bool AnswerComparison::conflicts_with(CaseStatus const& one) const {
 }
 
 PartialProfile AnswerComparison::unambiguous() const {
-    Answers preferred = 0;
+    Answers preferred = implied;
     Answers other = 0;
     for (auto const& one : standing) (one.answers == 0 ? preferred : other) |= one.fixed;
     return PartialProfile::keeping(preferred ^ other, other);
@@ -50,6 +60,8 @@ AnswerComparison compare_answers(RunStatus const& run, KnownFailures const& know
                is_missing({recorded.line, Verdict::conforms, std::string(original_of(witness))});
     };
 
+    bool const implies_answers =
+        run.suite == Suite::timelines && known.edition(run.suite) >= first_edition_implying_answers;
     AnswerComparison result;
     for (auto const& reading : all_readings) {
         if (run.declared.fixes(reading)) continue;
@@ -63,6 +75,12 @@ AnswerComparison compare_answers(RunStatus const& run, KnownFailures const& know
                                              [&](RecordedAnswer const& one) { return one.answer == shown; });
         auto const new_line = follows == nullptr || is_recorded ? "" : reading_line(shown, follows->shown_by);
         if (lines.empty() && follows != nullptr) result.unrecorded.push_back(new_line);
+        if (lines.empty() && implies_answers && (reading.mask & one_sided_readings) != 0) {
+            if (shown.answers == 0)
+                result.implied |= reading.mask;
+            else
+                result.required.push_back(new_line);
+        }
         for (auto const& one : lines) {
             if (follows != nullptr && one.answer != shown && (!is_recorded || is_refuted(one)))
                 result.contradicted.push_back({one, new_line, is_refuted(one)});

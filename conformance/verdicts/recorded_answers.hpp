@@ -27,10 +27,14 @@ struct AnswerComparison {
     std::vector<PartialProfile> standing = {};
     /// The lines for the readings that the run shows and the list does not mention.
     std::vector<std::string> unrecorded = {};
+    /// Those of them that fail the run, because the list implies the preferred answer.
+    std::vector<std::string> required = {};
+    /// The readings whose preferred answers the list implies, and the run does not contradict.
+    Answers implied = 0;
 
     /// Whether a reply to the case rules out a standing answer.
     [[nodiscard]] bool conflicts_with(CaseStatus const& one) const;
-    /// The standing answers, except to readings that have a line for each answer.
+    /// The standing and implied answers, except to readings that have a line for each answer.
     [[nodiscard]] PartialProfile unambiguous() const;
 };
 

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "conformance/verdicts/known_list.hpp"
 #include "conformance/verdicts/suite.hpp"
 #include "conformance/verdicts/tally.hpp"
 #include "conformance/verdicts/verdict.hpp"
@@ -25,7 +26,12 @@ struct CaseStatus {
     bool has_fault = false;
     bool was_asked = true;
     std::span<Evidence const> evidence = {};
+    bool fails_deliveries = false;
 
+    /// How a line would list the case.
+    [[nodiscard]] ListedVerdict listed() const {
+        return {verdict, verdict == Verdict::violates && fails_deliveries};
+    }
     [[nodiscard]] bool is_tolerated() const { return verdict == Verdict::differs && !is_optional; }
 };
 

@@ -19,7 +19,7 @@ constexpr std::size_t max_copies_per_round = 20;
 bool is_better_than_listed(RunStatus const& run, CaseStatus const& one, ListedVerdicts const& listed) {
     auto line = listed.find(one.id);
     if (line == listed.end() && one.verdict >= Verdict::differs) line = listed.find(original_of(one.id));
-    return line != listed.end() && one.verdict < line->second && run.is_required(one);
+    return line != listed.end() && one.listed() < line->second && run.is_required(one);
 }
 
 std::vector<std::size_t> copies_per_case(RunStatus const& run, Sampled sampled,

@@ -71,6 +71,9 @@ struct Judgement {
     bool some_reading_permits = false;
     /// What a reply to a timeline shows about the readings.
     std::optional<Evidence> evidence = std::nullopt;
+    /// Whether the deliveries of a history that `violates` are wrong, under all readings that the profile
+    /// allows.
+    bool fails_deliveries = false;
 };
 
 bool contains_all(std::span<Outcome const> outcomes, std::span<Outcome const> wanted);
