@@ -66,6 +66,9 @@ public:
             judgement.violated_rule != rule.value_or(judgement.violated_rule) ||
             (judgement.some_reading_permits && !original_.some_reading_permits))
             return std::nullopt;
+        // The wrong step alone may be a known failure.
+        if (!options_.known.empty() && original_.fails_deliveries && !judgement.fails_deliveries)
+            return std::nullopt;
         auto steps = response && judgement.wrong_step ? steps_before_failure(*response, *judgement.wrong_step)
                                                       : delivery::History();
         return FailingTimeline{std::move(timeline), std::move(judgement), std::move(steps)};
@@ -143,9 +146,8 @@ void remove_empty_members(formats::OrderedJson& value) {
 
 }  // namespace
 
-std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOptions const& options,
-                                                 Stop const& stop,
-                                                 std::function<void(Progress const&)> const& watch) {
+void find_smallest_timeline(Summary& summary, Report const& report, RunOptions const& options,
+                            Stop const& stop, std::function<void(Progress const&)> const& watch) {
     namespace rows = generation::rows;
     CaseReport const* original = nullptr;
     rows::Row row;
@@ -162,7 +164,16 @@ std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOption
         row = *found;
         smallest = size;
     }
-    if (original == nullptr) return std::nullopt;
+    if (original == nullptr) return;
+    auto const report_no_recurrence = [&] {
+        // A history that only contradicts the other cases' readings never fails on its own.
+        if (stop.requested() || (original->some_reading_permits && original->violated_rule.empty())) return;
+        summary.hints.push_back(
+            fmt::format("The failure of {} did not recur in a new process, so it was not reduced.\n"
+                        "If your broker makes random choices, give it a fixed seed. Otherwise, look for "
+                        "state that an earlier timeline left behind.",
+                        original->id));
+    };
 
     auto const of_row = [&](rows::Row const& one) {
         return FuzzedTimeline::of_row(0, {one}, report.implementation.parameters, options.timing);
@@ -171,7 +182,7 @@ std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOption
     // One bug can break several rules, but a simpler row with another rule could also be a known failure.
     if (!options.known.empty()) shrinker.rule = original->violated_rule;
     auto failure = shrinker.ask(of_row(row));
-    if (!failure) return std::nullopt;
+    if (!failure) return report_no_recurrence();
     shrinker.shrink(*failure, [&](FuzzedTimeline const& timeline) {
         std::vector<FuzzedTimeline> variants;
         for (auto const& one : rows::simpler(timeline.origin->row)) variants.push_back(of_row(one));
@@ -184,13 +195,13 @@ std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOption
     // The variants shared a process, so the result could depend on the earlier ones.
     shrinker.use_new_process();
     failure = shrinker.ask(std::move(failure->asked));
-    if (!failure) return std::nullopt;
+    if (!failure) return report_no_recurrence();
 
     SmallestFailure result{original->id, formats::write_timeline(failure->asked.timeline),
                            failure->judgement.explanation, true, step_notes(*failure)};
     remove_empty_members(result.scenario);
     result.notes.push_back("The simplest failing row, which --filter accepts: " + id);
-    return result;
+    summary.smallest_failure = std::move(result);
 }
 
 }  // namespace ssbroute::conformance

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <functional>
-#include <optional>
 
 #include "conformance/results/report.hpp"
 #include "conformance/runner/runner.hpp"
@@ -12,9 +11,8 @@ namespace ssbroute::conformance {
 /// Takes the smallest derived timeline that fails the run, and finds the simplest row that fails
 /// too. Then shrinks that row's timeline as `fuzz` does, for a limited time. Changes no verdict.
 ///
-/// Returns nullopt if no derived timeline fails, or if the failure does not recur in a new process.
-std::optional<SmallestFailure> smallest_timeline(Report const& report, RunOptions const& options,
-                                                 Stop const& stop,
-                                                 std::function<void(Progress const&)> const& watch);
+/// Sets the summary's smallest failure, or adds a hint if the failure does not recur in a new process.
+void find_smallest_timeline(Summary& summary, Report const& report, RunOptions const& options,
+                            Stop const& stop, std::function<void(Progress const&)> const& watch);
 
 }  // namespace ssbroute::conformance

@@ -264,8 +264,8 @@ std::string html_report(Report const& report, Summary const& summary) {
     if (!has_results(report))
         return page("Conformance run without results",
                     heading(report, summary) + checks(report) + about(report), "");
-    auto const findings = smallest_failure_section(report, summary) + causes(summary) +
-                          failing_rules_section(summary) +
+    auto const findings = smallest_failure_section(report, summary) + bullet_section("Hints", summary.hints) +
+                          causes(summary) + failing_rules_section(summary) +
                           bullet_section("Lines to change in the list of known failures", report.ratchet) +
                           bullet_section("Notes", report.notes) +
                           bullet_section("Warnings", all_warnings(report)) + unsupported(summary);

@@ -17,6 +17,13 @@ own_timers='{"acknowledgements": "at-once", "resend_after": [7, 200], "match_aga
     shows_not "^$rows/idle/"
 }
 
+@test "the manual explains every word of an id" {
+    local word
+    for word in $(cut -d/ -f3- "$root/conformance/generation/timelines/rows.txt" | sed -E 's/then-//; s/-at-(sender|receiver|neighbors)|[/+]/ \1 /g' | tr ' ' '\n' | sort -u); do
+        grep -qF -e "\`$word\`" -e "\`${word%-at-forwarder}\`" "$root/conformance/timelines.md" || { echo "missing: $word"; return 1; }
+    done
+}
+
 @test "the simulator conforms, with one history and with all" {
     run -0 conform --timelines --filter 'derived/*' --shard 1/2 --impl "${SSBROUTE@Q} serve --sample 1"
     shows ': ([0-9]{3}) cases, \1 conforms$'
@@ -54,6 +61,7 @@ startup-enables-brokers */disable-at-sender*then-restart-at-sender*
 delivers-local-duplicates unacknowledged/*one-instance*
 traffic-starves-the-forwarder held-at-forwarder/*+trickle*
 retries-16-services unreachable/*fan-out*
+drops-routes-of-other-databases */route-dropped-*same-route-names
 END
 }
 
@@ -63,10 +71,27 @@ END
     shows '^Smallest failing timeline, reduced from .*burst:'
     shows "simplest failing row.*: $rows/[a-z]+/restart-at-sender(\\+few)?$"
     shows '"event": "instance-down"'
-    shows_not 'twin|Payroll|"count"|mirror_role'
+    shows_not 'twin|Payroll|"count"|mirror_role|seed|hint'
     [ "${#lines[@]}" -lt 60 ]
     grep -q 'Smallest failing timeline' report.html
     [ "$(grep -c '^<tr' report.html)" -lt 200 ]
+}
+
+@test "a failure that does not recur is reported as such" {
+    cat >once.py <<'END'
+import json, os, sys
+for line in sys.stdin:
+    reply = json.loads(line)
+    if len(reply.get("history", [])) > 20 and not os.path.exists("failed"):
+        open("failed", "w").close()
+        reply["history"] = []
+    print(json.dumps(reply), flush=True)
+END
+    run -1 conform --timelines --filter "$rows/unreachable/restart-at-sender+few" --impl "$broker | python3 once.py" --report html=report.html
+    shows "^The failure of $rows/unreachable/restart-at-sender.few did not recur"
+    shows 'fixed seed'
+    shows_not 'Smallest failing'
+    grep -q 'did not recur' report.html
 }
 
 @test "shards merge, and a report omits the histories that conform" {

@@ -194,3 +194,50 @@ SH
     grep -q 'cannot check that the set is complete' report.json
     run -0 conform --timelines --cases own.json --impl "$one"
 }
+
+# shop_and_store EVENTS: a case in which m1 is sent at second 30, and is never resent.
+shop_and_store() {
+    tr -d '\n' >own.jsonl <<JSON
+{"id": "own/one", "timeline": {"start": "2026-01-01T00:00:00Z", "parameters": {"acknowledgements": "by-event", "resend_after": []},
+  "instances": [
+    {"name": "shop", "instance": {"databases": [
+      {"name": "Shop", "services": ["Orders"], "routes": [{"name": "Out", "address": "TCP://store:4022"}]}, {"name": "msdb"}]}},
+    {"name": "store", "instance": {"addresses": ["TCP://store:4022"], "databases": [
+      {"name": "Parts", "services": ["Stock"]}, {"name": "msdb", "routes": [{"name": "Local", "address": "LOCAL"}]}]}}],
+  "conversations": [{"id": "c1", "instance": "shop", "database": "Shop", "from_service_name": "Orders", "to_service_name": "Stock"}],
+  "events": [$1 {"at": "2026-01-01T00:00:30Z", "event": "send", "message": "m1", "conversation": "c1"}]}}
+JSON
+}
+step() { printf '{"at": "2026-01-01T00:00:30Z", "instance": "%s", "message": "m1", "what": %s}' "$1" "$2"; }
+sent=$(step shop '"send", "address": "TCP://store:4022"')
+
+@test "timelines: the first failure gets the hints of check-history before the likely cause, also in reports" {
+    shop_and_store '{"at": "2026-01-01T00:00:05Z", "event": "link-down", "from": "shop", "to": "store"},'
+    run -1 conform --timelines --cases own.jsonl --impl "$(always "{\"history\": [$sent]}")" --report json=r.json
+    [[ $output == *'failure of own/one'*'passes with --network-timeout 60;'*'Likely cause'* ]]
+    run -1 "$SSBROUTE" report merge r.json --report html=r.html --report junit=r.xml
+    grep -q 'passes with --network-timeout 60' r.html
+    grep -q 'passes with --network-timeout 60' r.xml
+    run -0 conform --timelines --cases own.jsonl --impl "$(always "{\"history\": [$sent]}")" --network-timeout 60
+    run -1 conform --timelines --cases own.jsonl --impl "$(always "{\"history\": [$(step shop '"expire"')]}")"
+    shows 'Likely cause'
+    shows_not 'hint|network-timeout'
+}
+
+@test "timelines: a line for a wrong step does not excuse a lost message" {
+    shop_and_store ''
+    local wrong delivers loses
+    wrong=$(step shop '"delay"')
+    delivers=$(always "{\"history\": [$wrong, $sent, $(step store '"deliver", "database": "Parts"')]}")
+    loses=$(always "{\"history\": [$wrong]}")
+    run -0 conform --timelines --cases own.jsonl --impl "$delivers" --update-known known.txt
+    grep -qx 'violates own/one' known.txt
+    run -1 conform --timelines --cases own.jsonl --impl "$loses" --known known.txt --report json=r.json
+    shows 'change `violates own/one` to `misdelivers own/one`'
+    shows 'the deliveries are wrong too: .*m1'
+    check_report report r.json
+    run -1 "$SSBROUTE" report merge r.json --report json=merged.json
+    grep -q '"fails_deliveries": true' merged.json
+    run -0 conform --timelines --cases own.jsonl --impl "$loses" --update-known known.txt
+    grep -qx 'misdelivers own/one' known.txt
+}

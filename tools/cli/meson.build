@@ -53,6 +53,7 @@ if not for_browsers
         'text/decision_log_report.cpp',
         'text/exit_warnings.cpp',
         'text/explain_commands.cpp',
+        'text/failure_hints.cpp',
         'text/history_text.cpp',
         'text/impact_text.cpp',
         'text/message_summary.cpp',

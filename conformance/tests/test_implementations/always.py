@@ -8,7 +8,7 @@ for line in sys.stdin:
     request = json.loads(line)
     if "protocol" in request:
         said = {"protocol": 1, "implementation": "always", "version": "1"}
-    elif "scenario" not in request:
+    elif ("timeline" if "history" in reply else "scenario") not in request:
         said = {"id": request.get("id"), "error": "no request"}
     else:
         said = {"id": request["id"]} | reply

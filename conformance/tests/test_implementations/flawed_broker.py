@@ -40,7 +40,8 @@ def drop_namesakes(broker: Any, event: Any) -> None:
         broker.remove_route(database, event["name"])
 
 
-bug("drops-routes-of-other-databases", "SCOPE-1", "DROP ROUTE affects every database of the instance.", on_route_dropped=change.then(drop_namesakes))
+bug("drops-routes-of-other-databases", "SCOPE-1", "DROP ROUTE affects every database of the instance.",
+    on_route_dropped=change.then(drop_namesakes))
 bug("retry-queue-of-100", "ACK-1", "A database retries at most 100 messages.", retry_later=change.when(has_full_queue))
 bug("startup-enables-brokers", "ENABLED-2", "A disabled broker is enabled at startup.", on_instance_up=change.then(enable_after_restart))
 bug("delivers-local-duplicates", "ORDER-1", "Duplicates within an instance are delivered.",

@@ -457,8 +457,8 @@ conformance::Summary Conform::diagnose(Report const& report, conformance::RunOpt
     auto summary = summarize(report);
     if (results_.empty()) conformance::investigate(summary, report, options, stop_on_interrupt());
     if (timelines_ && paths_.empty())
-        summary.smallest_failure = conformance::smallest_timeline(report, options, stop_on_interrupt(),
-                                                                  progress_line("reducing the failure"));
+        conformance::find_smallest_timeline(summary, report, options, stop_on_interrupt(),
+                                            progress_line("reducing the failure"));
     if (auto& example = summary.smallest_failure)
         for (auto const& [case_id, command] : explain_commands(report, paths_, example->case_id))
             example->notes.push_back("To explain the whole case, run: " + command);

@@ -9,6 +9,7 @@
 #include "api/catalogue.hpp"
 #include "api/embedded.hpp"
 #include "cli/text/explain_commands.hpp"
+#include "cli/text/failure_hints.hpp"
 #include "cli/text/output.hpp"
 #include "cli/text/report_text.hpp"
 #include "conformance/reports/comparison.hpp"
@@ -131,6 +132,8 @@ ExitStatus conclude(Report const& report, Summary summary, ReportOptions const& 
                     std::vector<std::string> const& case_paths) {
     for (auto& rule : api::parse_catalogue(embedded::routing()))
         summary.rule_texts.emplace(std::move(rule.id), std::move(rule.text));
+    if (auto hints = failure_hints(report, summary); !hints.empty())
+        summary.hints.push_back(std::move(hints));
     if (!options.wanted.empty()) {
         summary.opening = trim_end(opening_text(report, summary, unstyled));
         summary.explain_commands = explain_commands(report, case_paths);

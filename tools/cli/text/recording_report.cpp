@@ -49,7 +49,7 @@ std::string timing_hint(delivery::Timing longer, delivery::Timing given) {
     std::vector<std::string_view> conditions;
     if (longer.tolerance != given.tolerance) conditions.emplace_back("your clocks can differ that much");
     if (longer.network_timeout != given.network_timeout)
-        conditions.emplace_back("your broker can take that long to notice a dead connection");
+        conditions.emplace_back("your broker can take that long to notice a dead connection or to reconnect");
     return fmt::format("the history passes with {}; use that only if {}", timing_arguments(longer, given),
                        fmt::join(conditions, " and "));
 }

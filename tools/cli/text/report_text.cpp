@@ -293,8 +293,9 @@ std::string known_failures_text(Report const& report, conformance::Tally const& 
 }  // namespace
 
 std::string opening_text(Report const& report, Summary const& summary, Styler style) {
-    return smallest_failure_text(report, summary, style) + causes_text(summary, style) +
-           failing_rules_text(summary);
+    auto text = smallest_failure_text(report, summary, style);
+    for (auto const& hint : summary.hints) text += printable(hint) + "\n\n";
+    return text + causes_text(summary, style) + failing_rules_text(summary);
 }
 
 std::string case_text(CaseReport const& one) {
