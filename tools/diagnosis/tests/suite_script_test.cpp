@@ -108,13 +108,16 @@ std::string without(std::string text, std::string_view part) {
     return text;
 }
 
-// Undoes the renaming of databases and hosts.
+// Undoes the renaming of databases and hosts. Equal addresses get one spelling, because the script omits a
+// final slash.
 std::set<std::string> comparable(std::vector<Outcome> const& outcomes, Instance const& instance) {
+    auto const renamed = [&](Address const& address) {
+        return Address(instance.is_own_address(address) ? "self" : address.canonical());
+    };
     auto const rename = [&](auto* hop) {
         if (hop == nullptr) return;
-        if (instance.is_own_address(hop->address)) hop->address = Address("self");
-        if (hop->mirror_address && instance.is_own_address(*hop->mirror_address))
-            hop->mirror_address = Address("self");
+        hop->address = renamed(hop->address);
+        if (hop->mirror_address) hop->mirror_address = renamed(*hop->mirror_address);
     };
     std::set<std::string> texts;
     for (auto outcome : outcomes) {
