@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -41,7 +42,9 @@ std::optional<Skipped> skip_unread(Source const& source);
 /// The other files of the input, as context for deciding whether to skip one. The sources must outlive it.
 class Neighbors {
 public:
-    explicit Neighbors(std::vector<Source> const& sources) : sources_(sources) {}
+    using Sources = std::vector<std::reference_wrapper<Source const>>;
+
+    explicit Neighbors(Sources sources) : sources_(std::move(sources)) {}
 
     /// Whether a script in a normalized folder has Service Broker statements.
     [[nodiscard]] bool has_broker_script_in(std::string_view folder) const;
@@ -51,7 +54,7 @@ public:
     [[nodiscard]] bool has_file(std::string_view path) const;
 
 private:
-    std::vector<Source> const& sources_;
+    Sources sources_;
     std::optional<bool> has_broker_script_;
     std::optional<bool> has_export_;
 };

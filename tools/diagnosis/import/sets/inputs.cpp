@@ -67,6 +67,24 @@ std::vector<InputFile> in_reading_order(std::vector<Source> const& sources) {
     return inputs;
 }
 
+bool is_left_out(InputFile const& input) {
+    auto const* skipped = std::get_if<Skipped>(&input.content);
+    return skipped != nullptr && skipped->kind != Skipped::Kind::unreadable;
+}
+
+// The files of one folder can be in several groups, because the bindings name the server of each file.
+Neighbors neighbors_of(InstanceSources const& group,
+                       std::map<std::string, Neighbors::Sources> const& folders) {
+    Neighbors::Sources found;
+    std::set<std::string> seen;
+    for (auto const& source : group.sources)
+        if (source.folder.empty())
+            found.emplace_back(source);
+        else if (auto const& files = folders.at(source.folder); seen.insert(source.folder).second)
+            found.insert(found.end(), files.begin(), files.end());
+    return Neighbors(std::move(found));
+}
+
 // The projects and scripts that decide whether other files are read.
 struct Owners {
     std::unordered_map<std::string, std::string> by_file;
@@ -78,12 +96,13 @@ struct Owners {
 class InputSelector {
 public:
     // `taken` holds the files that belong to other groups, and `owners` those groups' projects and scripts.
-    InputSelector(InstanceSources const& group, std::set<FileIdentity> taken, Owners owners,
-                  FileSet const& files, ImportOptions const& options, std::vector<Reported>& reported)
+    InputSelector(InstanceSources const& group, Neighbors neighbors, std::set<FileIdentity> taken,
+                  Owners owners, FileSet const& files, ImportOptions const& options,
+                  std::vector<Reported>& reported)
         : server_(group.name),
           inputs_(in_reading_order(group.sources)),
           taken_(std::move(taken)),
-          neighbors_(group.sources),
+          neighbors_(std::move(neighbors)),
           files_(files),
           options_(options),
           reported_(reported),
@@ -92,7 +111,9 @@ public:
     }
 
     // `has_followers`: another group has files that a script of this one may include.
-    Expected<std::vector<InputFile>> select(std::set<Source const*> const& related, bool has_followers) {
+    // If the group has nothing to read, the error is added to `empty_groups`.
+    std::vector<InputFile> select(std::set<Source const*> const& related, bool has_followers,
+                                  std::vector<Error>& empty_groups) {
         for (auto& input : inputs_) input.is_unrelated = !related.contains(input.source);
         for (auto& input : inputs_)
             if (is_project_file(input.source->name)) read_once(input, &InputSelector::load);
@@ -102,7 +123,7 @@ public:
                 read_once(input, &InputSelector::parse);
         find_included_scripts(has_followers || inputs_.size() > 1);
         skip_members();
-        if (auto fault = require_input()) return tl::unexpected(std::move(*fault));
+        if (auto fault = require_input()) empty_groups.push_back(std::move(*fault));
         report_unpublished();
         return std::move(inputs_);
     }
@@ -260,11 +281,7 @@ private:
     }
 
     [[nodiscard]] std::optional<Error> require_input() const {
-        bool const is_all_skipped = std::all_of(inputs_.begin(), inputs_.end(), [](InputFile const& input) {
-            auto const* skipped = std::get_if<Skipped>(&input.content);
-            return skipped != nullptr && skipped->kind != Skipped::Kind::unreadable;
-        });
-        if (!is_all_skipped || has_duplicate_) return std::nullopt;
+        if (!std::all_of(inputs_.begin(), inputs_.end(), is_left_out) || has_duplicate_) return std::nullopt;
         for (auto const& input : inputs_) {
             auto const& source = *input.source;
             if (auto const& skipped = std::get<Skipped>(input.content); skipped.part_of.empty())
@@ -333,6 +350,11 @@ Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> con
                                                 std::set<Source const*> const& related,
                                                 std::vector<Reported>& reported) {
     std::vector<InputGroup> groups(sources.size());
+    std::map<std::string, Neighbors::Sources> folders;
+    for (auto const& instance : sources)
+        for (auto const& source : instance.sources) folders[source.folder].emplace_back(source);
+    std::vector<Error> empty_groups;
+    std::set<std::string> read_folders;
     // The named groups come first, because a file without a server follows its project or including script.
     Owners named_owners;
     bool const has_unnamed_files =
@@ -342,14 +364,18 @@ Expected<std::vector<InputGroup>> select_inputs(std::vector<InstanceSources> con
         for (std::size_t i = 0; i < sources.size(); ++i) {
             auto const& instance = sources[i];
             if (is_named(instance) != has_name) continue;
-            InputSelector selector(instance,
+            InputSelector selector(instance, neighbors_of(instance, folders),
                                    has_name ? std::set<FileIdentity>() : files_of_named_servers(sources),
                                    has_name ? Owners() : named_owners, files, options, reported);
-            auto inputs = selector.select(related, has_name && has_unnamed_files);
-            if (!inputs) return tl::unexpected(std::move(inputs.error()));
+            auto inputs = selector.select(related, has_name && has_unnamed_files, empty_groups);
+            for (auto const& input : inputs)
+                if (!input.source->folder.empty() && !is_left_out(input))
+                    read_folders.insert(input.source->folder);
             if (has_name) selector.add_owners_to(named_owners);
-            groups[i] = {has_name ? instance.name : "", instance.is_live, std::move(*inputs)};
+            groups[i] = {has_name ? instance.name : "", instance.is_live, std::move(inputs)};
         }
+    for (auto const& fault : empty_groups)
+        if (!read_folders.contains(fault.where)) return tl::unexpected(fault);
     if (options.reads_fixes_last) move_fixes_last(groups);
     return groups;
 }
