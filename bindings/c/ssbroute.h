@@ -120,6 +120,8 @@ typedef struct ssbroute_file {
 /*
  * Returns an import (spec/schema/import.schema.json). Additional options:
  *   "name": "routes.sql", "instance": "SQL01"  the file name and server to use if the input has none
+ *   "aliases"                as for ssbroute_lint, to bind the names in scripts; they are not saved
+ *   "redact_statuses": true  reduce each transmission_status to the phrases that ssbroute recognizes
  */
 SSBROUTE_API ssbroute_result* ssbroute_import_sql(char const* text, size_t text_size, char const* options,
                                                   size_t options_size);
@@ -163,6 +165,8 @@ SSBROUTE_API ssbroute_result* ssbroute_lint_files(ssbroute_file const* files, si
  *                        "from_service", "identifier" and "sent_by" describe the message further
  *   "readings"           as for ssbroute_oracle_new
  *   "ask_for_servers": true  if files are refused for lack of a server, return only "server_question"
+ *   "known_senders": true  without "from", use only the senders that the input has messages from, or else
+ *                        only databases
  *   "after_fixes": true  answer as if the verified fixes had been applied
  *   "distinct": true     answer identical messages only once
  *   "map": "svg"         add "map", in "svg", "mmd" or "dot"; "map_group": 0 draws only that group

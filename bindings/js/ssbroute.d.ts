@@ -241,6 +241,10 @@ export interface ImportOptions extends ReadOptions {
     name?: string | null;
     /** The server name to use if the input names none. */
     instance?: string | null;
+    /** Other names under which scripts connect to servers. They are not saved in the import. */
+    aliases?: { host: string; server: string }[] | null;
+    /** Reduce each `transmission_status` to the phrases that ssbroute recognizes. */
+    redact_statuses?: boolean | null;
 }
 
 /**
@@ -321,6 +325,8 @@ export interface WhereOptions extends EstateOptions {
     to?: string | null;
     /** The sending database. By default: outside the instance, and each database that mentions the service. */
     from?: string | null;
+    /** Without `from`, use only the senders that the input has messages from, or else only databases. */
+    known_senders?: boolean | null;
     /** The sending service, which the return path leads to. */
     from_service?: string | null;
     identifier?: string | null;

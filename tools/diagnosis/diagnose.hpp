@@ -26,6 +26,8 @@ struct Question {
     /// database comes from outside, and from each database that mentions its service.
     std::optional<Message> message = {};
     std::optional<ServiceName> from_service = {};
+    /// Without an origin, keep only the senders that the input has messages from, or else only databases.
+    bool prefers_known_senders = false;
     /// Answer as if the verified fixes had been applied.
     bool after_fixes = false;
     /// Whether traces list the expired routes of a table, of which there can be many.

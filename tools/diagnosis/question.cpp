@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <functional>
 #include <set>
 #include <utility>
 
@@ -42,8 +43,9 @@ std::vector<ServerId> servers_named_in(Estate const& estate, std::string_view or
 
 // An empty origin means "from outside". Database names are case-insensitive under most collations.
 std::vector<std::optional<std::string>> origins_on(Estate const& estate, ServerId server, bool is_named,
-                                                   Message const& message,
+                                                   Question const& question,
                                                    std::vector<std::string_view> const& spellings) {
+    auto const& message = *question.message;
     auto const& instance = estate.routing(server);
     if (auto const& origin = message.origin_database) {
         if (instance.database(*origin) != nullptr) return {origin};
@@ -54,9 +56,13 @@ std::vector<std::optional<std::string>> origins_on(Estate const& estate, ServerI
         return {};
     }
     std::vector<std::optional<std::string>> origins = {std::nullopt};
-    for (auto const& database : instance.databases())
-        if (&database != &instance.msdb() && mentions(database, spellings))
+    Conversation candidate{server, message};
+    for (auto const& database : instance.databases()) {
+        candidate.message.origin_database = database.name;
+        if ((&database != &instance.msdb() && mentions(database, spellings)) ||
+            (question.prefers_known_senders && !conversations_like(estate, candidate).empty()))
             origins.emplace_back(database.name);
+    }
     return origins;
 }
 
@@ -70,6 +76,15 @@ std::optional<ServiceName> usual_sender(Estate const& estate, Conversation const
     return senders.size() == 1 ? std::optional(*senders.begin()) : std::nullopt;
 }
 
+void keep_known_senders(Estate const& estate, std::vector<Conversation>& asked) {
+    auto const is_known = [&](Conversation const& one) { return !conversations_like(estate, one).empty(); };
+    auto const is_database = [](Conversation const& one) { return one.message.origin_database.has_value(); };
+    if (any_of(asked, is_known))
+        std::erase_if(asked, std::not_fn(is_known));
+    else if (any_of(asked, is_database))
+        std::erase_if(asked, std::not_fn(is_database));
+}
+
 }  // namespace
 
 Expected<std::vector<Conversation>> conversations_asked(Estate const& estate, Question const& question) {
@@ -79,7 +94,7 @@ Expected<std::vector<Conversation>> conversations_asked(Estate const& estate, Qu
     auto const named = servers_named_in(estate, message.origin_database.value_or(""));
     std::vector<Conversation> asked;
     for (ServerId id = 0; id < estate.size(); ++id)
-        for (auto& origin : origins_on(estate, id, is_one_of(id, named), message, spellings)) {
+        for (auto& origin : origins_on(estate, id, is_one_of(id, named), question, spellings)) {
             Conversation one{id, message, question.from_service};
             one.message.origin_database = std::move(origin);
             if (!one.from_service) one.from_service = usual_sender(estate, one);
@@ -95,6 +110,7 @@ Expected<std::vector<Conversation>> conversations_asked(Estate const& estate, Qu
             return tl::unexpected(Error{"--from-service " + service->text(),
                                         "the sending database has no such service in the input"});
     }
+    if (question.prefers_known_senders && !message.origin_database) keep_known_senders(estate, asked);
     return asked;
 }
 

@@ -276,6 +276,18 @@ std::string summarize_status(std::string_view transmission_status) {
                            : fmt::format("{} ({})", meaning, fmt::join(numbers, " in "));
 }
 
+std::string redacted_status(std::string_view transmission_status) {
+    if (is_blank_status(transmission_status)) return {};
+    std::string text = "...";
+    auto const add = [&](std::string_view part) { text += fmt::format(" {} ...", part); };
+    auto const* status = known_status(transmission_status);
+    if (status != nullptr) add(status->part);
+    if (auto const* inner = inner_error(transmission_status))
+        add(inner->number ? fmt::format("error: {},", *inner->number) : std::string(inner->part));
+    if (status == nullptr && quotes_system_error(transmission_status)) add("system error 0(omitted)");
+    return text;
+}
+
 StatusMeaning explain_status(std::string_view transmission_status) {
     if (is_blank_status(transmission_status))
         return {"The message has not been sent yet, or the other side has not acknowledged it.",

@@ -64,6 +64,10 @@ SecurityFault security_fault(std::string_view transmission_status);
 /// The most specific known meaning, as a clause with its error numbers. Empty if the status is unknown.
 std::string summarize_status(std::string_view transmission_status);
 
+/// Only the phrases and error numbers that are recognized, so that the status keeps its meaning but none of
+/// the logins, certificates or other text that it quotes.
+std::string redacted_status(std::string_view transmission_status);
+
 struct StatusMeaning {
     /// Quotes the status in full, so different statuses never share a sentence.
     std::string sentence;

@@ -95,6 +95,24 @@ TEST(ExplainStatus, QuotesEveryStatusInFull) {
     }
 }
 
+TEST(RedactedStatus, KeepsTheMeaningButNoOtherText) {
+    for (std::string const status :
+         {"Connection handshake failed. The login 'hush' does not have CONNECT permission on the endpoint.",
+          "Connection attempt failed with error: '10060(hush)'.",
+          "Connection handshake failed. hush: Certificate expired. State 85.",
+          "Please create a master key in the database hush.", "Ausnahme hush. Fehler: 15581, Status: 7.",
+          "Fehler beim Verbindungsversuch: '10061(hush)'.", "Fehler bei der DNS-Suche: '11001(hush)'.",
+          "hush", " \r\n"}) {
+        SCOPED_TRACE(status);
+        auto const redacted = redacted_status(status);
+        EXPECT_THAT(redacted, testing::Not(HasSubstr("hush")));
+        EXPECT_EQ(known_status(redacted), known_status(status));
+        EXPECT_EQ(inner_error(redacted), inner_error(status));
+        EXPECT_EQ(status_kind(redacted), status_kind(status));
+        EXPECT_EQ(redacted_status(redacted), redacted);
+    }
+}
+
 TEST(ExplainStatus, PointsToTheReturnRouteWhenBlank) {
     EXPECT_THAT(explain_status(" \r\n").advice, HasSubstr("return route"));
 }

@@ -11,6 +11,7 @@
 #include "diagnosis/import/import.hpp"
 #include "formats/json/json_text.hpp"
 #include "formats/json/object_reader.hpp"
+#include "formats/status/known_status.hpp"
 
 namespace ssbroute::api {
 namespace {
@@ -37,11 +38,13 @@ Expected<diagnosis::Kind> read_kind(Json const& value) {
 Expected<std::string> import_sql(Input const& input, std::string_view options) {
     auto const value = parse_options(options);
     if (!value) return tl::unexpected(value.error());
-    ObjectReader reader(*value,
-                        {"name", "instance", "database", "now", "variables", "lenient", "database_for"});
+    ObjectReader reader(*value, {"name", "instance", "database", "now", "variables", "lenient",
+                                 "database_for", "aliases", "redact_statuses"});
     auto const name = reader.text("name").value_or("");
     auto const server = reader.text("instance").value_or("");
-    auto const reading = read_import_options(reader);
+    auto reading = read_import_options(reader);
+    if (auto const aliases = read_aliases(reader); !aliases.empty()) reading = with_aliases(reading, aliases);
+    bool const redacts = reader.flag("redact_statuses", false);
     if (reader.fault()) return tl::unexpected(*reader.fault());
 
     auto named = input;
@@ -49,7 +52,9 @@ Expected<std::string> import_sql(Input const& input, std::string_view options) {
         if (file.name.empty()) file.name = name;
         if (file.server.empty()) file.server = server;
     }
-    return import_input(named, reading).map([](formats::Import const& import) {
+    return import_input(named, reading).map([&](formats::Import import) {
+        for (auto& one : import.messages)
+            if (auto& status = one.transmission_status; status && redacts) status = redacted_status(*status);
         return formats::to_line(formats::write_import(import));
     });
 }

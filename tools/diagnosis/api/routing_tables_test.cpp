@@ -44,6 +44,22 @@ TEST(ImportSql, RefusesWhatTheServerRefusesUnlessItIsLenient) {
     EXPECT_EQ(database_of(imported(script, R"({"lenient": true})"))["routes"].size(), 2);
 }
 
+TEST(ImportSql, AnAliasBindsAScriptToItsServer) {
+    std::string const script =
+        ":connect sql01\nCREATE DATABASE A;\nGO\n:connect listener\nCREATE DATABASE B;";
+    EXPECT_EQ(imported(script, "")["instances"].size(), 2);
+    EXPECT_EQ(
+        imported(script, R"({"aliases": [{"host": "listener", "server": "sql01"}]})")["instances"].size(), 1);
+}
+
+TEST(ImportSql, RedactsStatusesOnRequest) {
+    std::string const queue =
+        "database_name,to_service_name,transmission_status\nSales,Stock,DNS lookup failed for hush\n";
+    EXPECT_EQ(imported(queue, "")["messages"][0]["transmission_status"], "DNS lookup failed for hush");
+    EXPECT_EQ(imported(queue, R"({"redact_statuses": true})")["messages"][0]["transmission_status"],
+              "... dns lookup failed ...");
+}
+
 TEST(ImportSql, TellsWhereOptionsAreWrong) {
     auto const place_of_fault = [](std::string const& options) {
         return import_sql({{.content = ""}}, options).error().where;

@@ -61,7 +61,8 @@ Expected<SentBy> read_sender(Json const& value) {
 }
 
 diagnosis::Question read_question(ObjectReader& reader) {
-    diagnosis::Question question{.after_fixes = reader.flag("after_fixes", false)};
+    diagnosis::Question question{.prefers_known_senders = reader.flag("known_senders", false),
+                                 .after_fixes = reader.flag("after_fixes", false)};
     auto const to = reader.text("to");
     Message message{.origin_database = reader.text("from"), .to_service_name = ServiceName(to.value_or(""))};
     if (auto const identifier = reader.text("identifier"))
@@ -80,9 +81,10 @@ Profile read_readings(ObjectReader& reader) {
 Expected<WhereOptions> read_where_options(std::string_view text) {
     auto const value = parse_options(text);
     if (!value) return tl::unexpected(value.error());
-    ObjectReader reader(*value, {"now", "database", "variables", "lenient", "database_for", "aliases", "to",
-                                 "from", "from_service", "identifier", "sent_by", "after_fixes", "distinct",
-                                 "map", "map_group", "decision", "readings", "ask_for_servers"});
+    ObjectReader reader(
+        *value, {"now", "database", "variables", "lenient", "database_for", "aliases", "to", "from",
+                 "from_service", "identifier", "sent_by", "after_fixes", "distinct", "map", "map_group",
+                 "decision", "readings", "ask_for_servers", "known_senders"});
     WhereOptions options{read_diagnosis_options(reader),
                          read_aliases(reader),
                          read_question(reader),

@@ -23,6 +23,13 @@ protected:
         input_.push_back({texts_.emplace_back(std::move(text)), std::move(name), std::move(server)});
     }
 
+    void put_files_in_folder(std::string const& folder) {
+        for (auto& file : input_) {
+            file.name = fmt::format("{}/{}", folder, file.name);
+            file.folder = folder;
+        }
+    }
+
     void remove_last_file() { input_.pop_back(); }
 
     void add_server(std::string const& name, std::string_view service, std::string_view more = "") {
@@ -84,6 +91,44 @@ TEST_F(WhereInFiles, MapIsGreenOnlyOnceTheRoundTripWorks) {
     auto const fixed = map(R"({"map": "svg", "after_fixes": true})");
     EXPECT_THAT(fixed, HasSubstr("hop arrives\""));
     EXPECT_THAT(fixed, Not(HasSubstr("Blocked")));
+}
+
+TEST_F(WhereInFiles, AFoldersOtherFilesAreSkippedIfItsScriptsHaveServers) {
+    add_sender();
+    add_server("depot", "Stock", route_sql("Orders", "hub"));
+    add_file("README.md", "", "# Setup\n\nTo undo it:\n\n```sql\nUSE App;\nDROP ROUTE [to depot];\n```\n");
+    put_files_in_folder("deploy");
+    Json const found = result();
+    EXPECT_EQ(found["answers"][0]["verdict"], "arrives");
+    EXPECT_EQ(found["files"][2]["is_skipped"], true);
+}
+
+TEST_F(WhereInFiles, AFolderWithoutInputIsRefused) {
+    add_file("README.md", "", "# Setup");
+    add_file("NOTES.md", "hub", "# Notes");
+    put_files_in_folder("deploy");
+    EXPECT_EQ(error_location(""), "deploy");
+}
+
+TEST_F(WhereInFiles, KnownSendersAreThoseWithMessagesOrElseDatabases) {
+    add_sender();
+    add_server("depot", "Stock", route_sql("Orders", "hub"));
+    auto const senders = [&](Json const& options) {
+        Json const answers = result(options.dump()).at("answers");
+        std::string names;
+        for (auto const& one : answers) {
+            auto const& origin = one.at("message").at("origin_database");
+            names += fmt::format("{}/{} ", one.at("instance").get<std::string>(),
+                                 origin.is_null() ? "outside" : origin.get<std::string>());
+        }
+        return names;
+    };
+    EXPECT_EQ(senders({{"to", "Stock"}}), "hub/outside hub/App depot/outside depot/App ");
+    EXPECT_EQ(senders({{"to", "Stock"}, {"known_senders", true}}), "hub/App ");
+    EXPECT_EQ(senders({{"to", "Orders"}, {"known_senders", true}}), "hub/App depot/App ");
+    EXPECT_EQ(senders({{"to", "Billing"}, {"known_senders", true}}), "hub/outside depot/outside ");
+    add_server("shop", "Cart", dialog_sql("Cart", "Billing"));
+    EXPECT_EQ(senders({{"to", "Billing"}, {"known_senders", true}}), "shop/App ");
 }
 
 TEST_F(WhereInFiles, AnAliasResolvesAServerThatWasNotGiven) {
