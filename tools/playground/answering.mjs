@@ -1,6 +1,6 @@
 // Everything that the page says about a state, asked of the package ssbroute.
 import { adviceOn } from './advice.mjs';
-import { problemOf } from './problems.mjs';
+import { problemOf, withOwnNames } from './problems.mjs';
 import { readingsOfWay, withDefaultTime } from './state.mjs';
 import { isSameOutcome } from './way.mjs';
 
@@ -30,8 +30,11 @@ export function wayTo(ssbroute, state, { readings: assumed = {}, ...outcome }) {
     return { assumed, picks: choices.map(({ pick }) => pick) };
 }
 
-/** What the review finds in the tables of a scenario that has an answer. */
-export const findingsIn = (ssbroute, { instance, now }, today) => ssbroute.lint(instance, { now: now ?? today }).findings;
+/** The lint findings for a valid or repaired scenario. Their `routes` and `database` keep the names in that scenario. */
+export function findingsIn(ssbroute, { instance, now }, today) {
+    const { findings } = ssbroute.lint(instance, { now: now ?? today });
+    return findings.map((finding) => ({ ...finding, message: withOwnNames(finding.message), advice: withOwnNames(finding.advice) }));
+}
 
 /** Lint applies the preferred readings. A finding says so if the state has another answer to a reading behind it. */
 export function withReadingCaveat(finding, state) {

@@ -23,7 +23,7 @@ const standIn = {
     follow: (_, options) => options,
     picture: () => '<svg/>',
     where: () => ({ answers: [] }),
-    lint: (_, { now }) => ({ findings: [now] }),
+    lint: (_, { now }) => ({ findings: [{ message: now, advice: '' }] }),
 };
 
 const reading = (id, ...answers) => ({ id, answers: answers.map((answer, index) => ({ answer, preferred: index === 0 })) });
@@ -51,8 +51,8 @@ test('the way follows what is assumed, the answer does not', () => {
 });
 
 test('the review is of the moment of the decision, or of today', () => {
-    assert.deepEqual(findingsIn(standIn, { now: 'then', instance: {} }, 'today'), ['then']);
-    assert.deepEqual(findingsIn(standIn, { instance: {} }, 'today'), ['today']);
+    assert.equal(findingsIn(standIn, { now: 'then', instance: {} }, 'today')[0].message, 'then');
+    assert.equal(findingsIn(standIn, { instance: {} }, 'today')[0].message, 'today');
 });
 
 test('a wrong scenario is a problem at a place, another error is one of the page', () => {

@@ -1,8 +1,10 @@
 // The page: two views, each with its own state and undo history, and the dialogs on top.
-import { useMemo, useReducer } from 'preact/hooks';
+import { useMemo, useReducer, useRef } from 'preact/hooks';
 import { DecisionView } from './decision-view.mjs';
 import { CasesDialog, TextDialog } from './dialogs.mjs';
 import { useIntake } from './estate/intake.mjs';
+import { ReplaceDialog } from './estate/replace-dialog.mjs';
+import { replacementsFor } from './estate/replacing.mjs';
 import { hasUnsavedText, withFiles, withoutExample } from './estate/state.mjs';
 import { EstateView } from './estate/view.mjs';
 import { canRedo, canUndo, change, begin as historyOf, endStep, redo, undo } from './history.mjs';
@@ -10,11 +12,12 @@ import { useAddress, useOpen, useSingleRemoval, useTheme, useUnloadWarning, useW
 import { html } from './html.mjs';
 import { linkToDecision, linkToEstate } from './links.mjs';
 import { RuleDialog, Rules } from './rules.mjs';
-import { beginWith } from './state.mjs';
+import { beginWith, withDefaultTime } from './state.mjs';
+import { today } from './values.mjs';
 
 const views = {
-    estate: { tab: 'Diagnose servers', heading: 'Why is my Service Broker message stuck?', linkTo: linkToEstate },
-    decision: { tab: 'Explore the rules', heading: 'How does Service Broker choose a route?', linkTo: linkToDecision },
+    estate: { tab: 'Diagnose servers', heading: 'Why is my Service Broker message stuck?' },
+    decision: { tab: 'Explore the rules', heading: 'How does Service Broker choose a route?' },
 };
 
 const steps = {
@@ -26,8 +29,8 @@ const steps = {
 };
 
 /** An action applies to the view that it names, or to the current one, and shows that view. */
-function reduce(page, { view = page.view, notice = '', ...action }) {
-    return { ...page, view, notice: action.type === 'endStep' ? page.notice : notice, [view]: steps[action.type](page[view], action) };
+function reduce(page, { view = page.view, notice = '', linked = page.linked, ...action }) {
+    return { ...page, view, linked, notice: action.type === 'endStep' ? page.notice : notice, [view]: steps[action.type](page[view], action) };
 }
 
 function Top({ view, past, dispatch, onCases, onLink }) {
@@ -51,11 +54,14 @@ function Top({ view, past, dispatch, onCases, onLink }) {
     </header>`;
 }
 
-/** `start` is {view, notice, estate, decision}. `arrive` returns the {view, state} that the address holds, or rejects with a message for the user. */
+/** `start` is {view, notice, estate, decision, linked}. `arrive` returns the {view, state, linked} that the address holds, or rejects with a message for the user. */
 export function App({ ssbroute, catalogue, places, corpus, start, arrive }) {
     const [page, dispatch] = useReducer(reduce, { ...start, estate: historyOf(start.estate), decision: historyOf(start.decision) });
     const { view, notice, [view]: past } = page;
     const [open, openDialog, close] = useOpen();
+    // A link has the time and the diagnosis that the page shows, however long ago they were computed.
+    const timed = useMemo(() => withDefaultTime(page.decision.present, today()), [page.decision.present, view]);
+    const diagnosed = useRef(null);
     const rules = useMemo(
         () => ({
             places,
@@ -73,22 +79,27 @@ export function App({ ssbroute, catalogue, places, corpus, start, arrive }) {
         dispatch({ type: 'change', view: 'decision', state });
         close();
     };
-    useAddress(page, () =>
+    useAddress(page, timed, () =>
         arrive().then(
             (arrived) => arrived && dispatch({ type: 'change', ...arrived }),
             ({ message }) => notify(`${message} Nothing was changed.`),
         ),
     );
     // The intake belongs to the page: its text outlasts the view, and files can be dropped anywhere.
-    const intake = useIntake((files) => {
-        dispatch({ type: 'change', view: 'estate', state: withFiles(withoutExample(page.estate.present), files) });
+    const onFiles = (state) => {
+        dispatch({ type: 'change', view: 'estate', state });
         close();
+    };
+    const ownEstate = withoutExample(page.estate.present);
+    const intake = useIntake((files) => {
+        if (replacementsFor(ownEstate, files).length > 0) openDialog({ kind: 'replace', files });
+        else onFiles(withFiles(ownEstate, files));
     });
-    useUnloadWarning(hasUnsavedText(page.estate.present) || intake.text.trim() !== '');
+    useUnloadWarning(hasUnsavedText(page.estate.present, page.linked?.estate) || intake.text.trim() !== '');
     const share = async () => {
-        const link = await views[view].linkTo(ssbroute, past.present);
-        if (link) onText({ title: 'Share link', text: new URL(link.fragment, location.href).href, note: link.note, warning: link.warning });
-        else notify('These files are too large for a link. Share the files or the saved map instead.');
+        const { fragment, note, refusal } = await (view === 'estate' ? linkToEstate(ssbroute, past.present, diagnosed.current) : linkToDecision(timed));
+        if (refusal) notify(refusal);
+        else onText({ title: 'Share link', text: new URL(fragment, location.href).href, note });
     };
     const shortcuts = (event) => {
         const key = event.key?.toLowerCase();
@@ -112,11 +123,12 @@ export function App({ ssbroute, catalogue, places, corpus, start, arrive }) {
                 <p role="status" class=${notice ? 'wrong' : 'aside'}>${notice || past.present.title || 'Everything runs in your browser. Nothing is uploaded.'}</p>
             </div>
             ${view === 'estate'
-                ? html`<${EstateView} ...${{ ssbroute, past, intake, onChange, onExplore }} />`
-                : html`<${DecisionView} ...${{ ssbroute, catalogue, past, onChange, onText }} />`}
+                ? html`<${EstateView} ...${{ ssbroute, past, intake, diagnosed, onChange, onExplore }} />`
+                : html`<${DecisionView} ...${{ ssbroute, catalogue, past, timed, onChange, onText }} />`}
         </main>
         ${open?.kind === 'cases' && html`<${CasesDialog} key=${open.key} corpus=${corpus} onLoad=${(one) => onExplore(beginWith(one))} onClose=${close} />`}
         ${open?.kind === 'rule' && html`<${RuleDialog} key=${open.key} rule=${open.rule} onClose=${close} />`}
+        ${open?.kind === 'replace' && html`<${ReplaceDialog} key=${open.key} estate=${ownEstate} added=${open.files} onChange=${onFiles} onClose=${close} />`}
         ${open?.kind === 'text' && html`<${TextDialog} ...${open} onClose=${close} />`}
     </div><//>`;
 }

@@ -36,6 +36,9 @@ export function SaveButton({ name, content, children }) {
     return html`<button type="button" onClick=${save}>${children}</button>`;
 }
 
+/** A diagram fits its frame. On a narrow screen, this switches the frame after it to the diagram's full size. */
+export const Enlarge = () => html`<label class="check enlarge"><input type="checkbox" /> Enlarge</label>`;
+
 /** The first items of a long list, and a button for more. `children` is a function that renders one item. */
 export function Paged({ items, size, children }) {
     const [count, setCount] = useState(size);

@@ -1,19 +1,19 @@
 // The decision view: one editable server, one message, and every rule that routes it.
-import { useContext, useMemo, useState } from 'preact/hooks';
+import { useContext, useState } from 'preact/hooks';
 import { fixedInstance } from './advice.mjs';
 import { AnswerView } from './answer.mjs';
 import { answerTo, findingsIn, isInvolved, matters, wayTo, withReadingCaveat } from './answering.mjs';
 import { Causes } from './causes.mjs';
 import { Disclosure } from './controls.mjs';
 import { goToAnswer, goToPlace, goToRoute } from './focus.mjs';
-import { useBackgroundQuery, useAnswer } from './hooks.mjs';
+import { useBackgroundQuery, useAnswer, useSteadyPane } from './hooks.mjs';
 import { html } from './html.mjs';
 import { MessageView } from './message.mjs';
 import { Diagram } from './picture.mjs';
 import { problemsIn, warningsIn } from './problems.mjs';
 import { Findings, OtherReadings, Readings } from './review.mjs';
 import { Rules } from './rules.mjs';
-import { withDefaultTime, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
+import { readingsOfWay, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
 import { Choices, StepList } from './steps.mjs';
 import { InstanceView } from './tables.mjs';
 import { asCommandLine, asGoldenCase, asImport, asScenario, readingOptions } from './takeaway.mjs';
@@ -24,7 +24,7 @@ function Exports({ ssbroute, state, isInvalid, onText }) {
     const button = (title, disabled, content) =>
         html`<button type="button" disabled=${disabled} onClick=${() => onText({ title, ...content() })}>${title}</button>`;
     const sql = () => {
-        const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today() });
+        const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today(), keep_hosts: true });
         return { text, note: omitted.length === 0 ? undefined : `Omitted: ${omitted.join('; ')}` };
     };
     const options = readingOptions(state);
@@ -51,13 +51,13 @@ function answerWithProblems(ssbroute, state) {
     return { ...given, repaired, problems: [...problems, ...warningsIn(ssbroute, state.scenario)] };
 }
 
-export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
+/** Edits apply to the present state. Everything that is decided or exported uses `timed`, which is that state with its time. */
+export function DecisionView({ ssbroute, catalogue, past, timed, onChange, onText }) {
     const state = past.present;
     const { scenario } = state;
+    const inputPane = useSteadyPane();
     const [linked, onLink] = useState(null);
     const { texts: ruleTexts } = useContext(Rules);
-    // Edits apply to `state`. Everything that is decided or exported uses `timed`.
-    const timed = useMemo(() => withDefaultTime(state, today()), [state]);
     const { given, of: settled } = useAnswer({ ...past, present: timed }, (asked) => answerWithProblems(ssbroute, asked));
     const findings = useBackgroundQuery(given, given.repaired ? [given.repaired] : [], (linted) =>
         findingsIn(ssbroute, linted, today()).map((finding) => withReadingCaveat(finding, settled)),
@@ -68,7 +68,7 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
     const edit = (next, subject) => onChange(withScenario(state, next), subject);
     const { problem, problems } = given;
     const way = state.isAsking ? undefined : given.way;
-    const { readings } = state;
+    const readings = readingsOfWay(state);
     const applies = ({ id }) => mattering.includes(id) || isInvolved(id, readings, given.answer?.contested ?? []);
     const onAnswer = (reading, answer) => onChange(withReading(state, reading, answer));
     const onPick = (choice, pick) => onChange(withPick(state, way, choice, pick));
@@ -92,14 +92,14 @@ export function DecisionView({ ssbroute, catalogue, past, onChange, onText }) {
                 </section>
                 <${Causes} advice=${given.advice} onFix=${() => edit({ ...scenario, instance: fixedInstance(ssbroute, timed, today()) }, null)} />`}
         </div>
-        <div class="input-pane">
+        <div class="input-pane" ref=${inputPane}>
             <${MessageView} ...${{ scenario, problems, today }} onChange=${(next, subject) => onChange(withMessage(state, next), subject)} />
             <${InstanceView} ...${{ scenario, problems, way, ruleTexts, linked, onLink, findings }} linted=${given.repaired ?? scenario} onChange=${edit} />
             <div class="stack">
                 <${Disclosure} summary="Diagram of the steps">
                     ${() => way && html`<${Diagram} ...${{ way, linked, onLink, onPick }} picture=${given.picture} />`}
                 <//>
-                <${Findings} findings=${findings} onGoTo=${(route) => goToRoute(scenario, route)} />
+                <${Findings} findings=${findings} onGoTo=${(route) => goToRoute(given.repaired ?? scenario, route)} />
                 <${OtherReadings} others=${catalogue.readings.filter((reading) => !applies(reading))} ...${{ readings, onAnswer }} />
             </div>
             <${Exports} ...${{ ssbroute, onText }} state=${timed} isInvalid=${Boolean(problem)} />

@@ -3,9 +3,6 @@ import { html } from './html.mjs';
 import { columns, headingLines, longestLine } from './routes.mjs';
 import { includes } from './selection.mjs';
 
-/** In pixels, as the style sheet has it. */
-export const rowHeight = 30;
-
 /** Before the columns of the table stands what became of each route. It cannot be edited. */
 export const fateColumn = 0;
 export const gridColumn = (column) => column + 1;
@@ -17,10 +14,10 @@ const noteId = (...place) => `${cellId(...place)}-note`;
 
 const noteAt = (notes, row, column) => notes.get(`${row}/${columnAt(column)?.key}`);
 
-export function Head({ columnTracks }) {
+export function Head() {
     const titles = ['result', ...columns.map(({ key }) => key)];
     return html`<div role="rowgroup" class="head">
-        <div role="row" class="row" aria-rowindex="1" style=${{ gridTemplateColumns: columnTracks.join(' ') }}>
+        <div role="row" class="row" aria-rowindex="1">
             ${titles.map(
                 (title, column) => html`<div key=${column} role="columnheader" class="cell" aria-colindex=${column + 1}>
                     <span>${headingLines(title).map((line) => html`${line}<wbr />`)}</span>
@@ -36,7 +33,7 @@ export function Row({ parts, row, isLinked }) {
         role="row"
         class=${['row', isNew && 'new', isLinked && 'linked'].filter(Boolean).join(' ')}
         aria-rowindex=${row + 2}
-        style=${{ top: `${row * rowHeight}px`, gridTemplateColumns: parts.columnTracks.join(' ') }}
+        style=${{ top: `calc(${row} * var(--row-height))` }}
     >
         ${parts.columnTracks.map((_, column) => html`<${Cell} key=${column} ...${{ parts, row, column }} />`)}
     </div>`;

@@ -2,7 +2,7 @@
 // in the cell itself, so that a screen reader says what is there. Only the rows in sight are in the document.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { tsvFormatRows } from 'd3-dsv';
-import { Head, Notes, Row, cellId, fateColumn, gridColumn, rowHeight, tableColumn } from './grid-view.mjs';
+import { Head, Notes, Row, cellId, fateColumn, gridColumn, tableColumn } from './grid-view.mjs';
 import { html } from './html.mjs';
 import { cellText, columnIndex, columns, pastedCells, pastedRows, tracks, withCells, withoutRows } from './routes.mjs';
 import { at, extendedTo, isOneCell, moved, rangeOf, tabbed, within } from './selection.mjs';
@@ -19,7 +19,8 @@ const fateTrack = '13ch';
 export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, onChange, children }) {
     const [selection, setSelection] = useState(at(0, gridColumn(0)));
     const [editing, setEditing] = useState(null);
-    const [view, setView] = useState({ top: 0, height: 420 });
+    const [view, setView] = useState({ top: 0, height: 420, rowHeight: 30 });
+    const { rowHeight } = view;
     const [hovered, setHovered] = useState(null);
     const scroller = useRef(null);
     const takesFocus = useRef(false);
@@ -180,7 +181,10 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
     const called = (event) => select(at(event.detail.row, gridColumn(Math.max(0, columnIndex(event.detail.key)))));
     useLayoutEffect(() => {
         const element = scroller.current;
-        const resized = new ResizeObserver(() => setView((old) => ({ ...old, height: element.clientHeight })));
+        const resized = new ResizeObserver(() => {
+            const measured = { height: element.clientHeight, rowHeight: parseFloat(getComputedStyle(element).getPropertyValue('--row-height')) };
+            setView((old) => ({ ...old, ...measured }));
+        });
         element.addEventListener('focuscell', called);
         resized.observe(element);
         return () => {
@@ -201,7 +205,7 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
             id=${id}
             class="scroller"
             ref=${scroller}
-            onScroll=${(event) => setView({ top: event.currentTarget.scrollTop, height: event.currentTarget.clientHeight })}
+            onScroll=${(event) => setView({ ...view, top: event.currentTarget.scrollTop })}
             onKeyDown=${pressed}
             onCopy=${copied}
             onCut=${cut}
@@ -221,9 +225,10 @@ export function RoutesGrid({ id, label, routes, notes, fates, linked, onLink, on
                 aria-colcount=${size.columns}
                 aria-multiselectable="true"
                 aria-describedby="grid-help"
+                style=${{ '--tracks': columnTracks.join(' ') }}
             >
-                <${Head} columnTracks=${columnTracks} />
-                <div role="rowgroup" class="body" style=${{ height: `${size.rows * rowHeight}px` }}>
+                <${Head} />
+                <div role="rowgroup" class="body" style=${{ height: `calc(${size.rows} * var(--row-height))` }}>
                     ${shown.map(
                         (row) => html`<${Row} key=${row} ...${{ parts, row }} isLinked=${linked !== null && routes[row]?.name === linked} />`,
                     )}

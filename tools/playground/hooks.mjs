@@ -1,8 +1,6 @@
 // Hooks that keep the answer, the background checks, the URL and the dialogs in sync with the state.
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { fragmentOf } from './share.mjs';
-import { withDefaultTime } from './state.mjs';
-import { today } from './values.mjs';
 
 /** In milliseconds. If an answer takes longer than this, the next one waits for an equally long pause in typing. */
 const slowAnswerMs = 300;
@@ -58,20 +56,22 @@ export function useBackgroundQuery(given, asked, find) {
 }
 
 /**
- * Keeps the explorer's state in the URL fragment while that view is shown, with the time, so that a bookmark or link has the same
+ * Keeps the explorer's state in the URL fragment while that view is shown, as `timed`, so that a bookmark or link has the same
  * outcome. The history entry always has the state as it was typed, for a reload. Scripts can contain passwords, so files stay out of both.
+ * A link to a diagnosis stays in the fragment until something is changed, and in the history entry while a file from it is listed.
  */
-export function useAddress({ view, decision: { present: state }, estate }, onNavigate) {
+export function useAddress({ view, decision: { present: state }, estate: { present: estate }, linked }, timed, onNavigate) {
     const written = useRef(null);
     useEffect(() => {
         let isCurrent = true;
-        Promise.all([state, withDefaultTime(state, today())].map(fragmentOf)).then(([fragment, link]) => {
+        Promise.all([state, timed].map(fragmentOf)).then(([fragment, timedFragment]) => {
             if (!isCurrent) return;
-            written.current = view === 'decision' ? link : '';
-            history.replaceState({ fragment, title: state.title }, '', written.current || '#');
+            const isListed = linked?.estate.files.some(({ content }) => estate.files.some((file) => file.content === content));
+            written.current = { decision: timedFragment, estate: estate === linked?.estate ? linked.fragment : '' }[view];
+            history.replaceState({ fragment, title: state.title, link: isListed ? linked.fragment : '' }, '', written.current || '#');
         });
         return () => (isCurrent = false);
-    }, [view, state, view === 'estate' && estate.present]);
+    }, [view, timed, estate]);
     useEffect(() => {
         const arrived = () => {
             if (location.hash !== written.current) onNavigate();
@@ -79,6 +79,22 @@ export function useAddress({ view, decision: { present: state }, estate }, onNav
         addEventListener('hashchange', arrived);
         return () => removeEventListener('hashchange', arrived);
     }, []);
+}
+
+/** Returns a ref for an element that stays in place on the screen while it has the focus, even if the content above it changes height. */
+export function useSteadyPane() {
+    const pane = useRef(null);
+    useLayoutEffect(() => {
+        const element = pane.current;
+        let top = element.offsetTop;
+        const resized = new ResizeObserver(() => {
+            if (element.contains(document.activeElement)) scrollBy(0, element.offsetTop - top);
+            top = element.offsetTop;
+        });
+        resized.observe(document.body);
+        return () => resized.disconnect();
+    }, []);
+    return pane;
 }
 
 /** Handles events wherever they happen, even if no element has the focus. `handlers` always has the same event types. */

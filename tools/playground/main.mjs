@@ -18,12 +18,12 @@ const places = await (await fetch('places.json')).json();
 const example = namedCase(corpus, first);
 const catalogue = ssbroute.rules();
 
-/** The {view, state} that a fragment holds; null if it holds none. */
+/** The {view, state} that a fragment holds, with `linked` for an estate; null if it holds none. */
 async function read(fragment) {
     const named = namedCase(corpus, fragment);
     if (named) return { view: 'decision', state: beginWith(named) };
     const estate = await estateOf(fragment);
-    if (estate) return { view: 'estate', state: estate };
+    if (estate) return { view: 'estate', state: estate, linked: { fragment, estate } };
     const state = await stateOf(fragment);
     return state && { view: 'decision', state: soundState(ssbroute, state, catalogue.readings, today()) };
 }
@@ -35,11 +35,11 @@ async function arrive() {
     return arrived;
 }
 
-/** The explorer's state from before a reload, as useAddress saved it. */
+/** The explorer's state and the opened link from before a reload, as useAddress saved them. */
 async function restored() {
-    const { fragment = '', title } = history.state ?? {};
-    const found = await read(fragment).catch(() => null);
-    return found && { ...found.state, title };
+    const { fragment = '', title, link = '' } = history.state ?? {};
+    const [decision, estate] = await Promise.all([fragment, link].map((one) => read(one).catch(() => null)));
+    return { ...(decision && { decision: { ...decision.state, title } }), ...(estate && { estate: estate.state, linked: estate.linked }) };
 }
 
 const saved = await restored();
@@ -48,10 +48,10 @@ const start = {
     estate: withFiles(emptyEstate, exampleFiles),
     decision: begin(example.scenario, 'Microsoft’s routing example 2: a network route to a specific service'),
     ...(await arrive().then(
-        (arrived) => arrived && { view: arrived.view, [arrived.view]: arrived.state },
+        (arrived) => arrived && { view: arrived.view, [arrived.view]: arrived.state, linked: arrived.linked },
         ({ message }) => ({ notice: `${message} The page shows an example instead.` }),
     )),
-    ...(saved && { decision: saved }),
+    ...saved,
 };
 const place = document.getElementById('page');
 place.replaceChildren();

@@ -1,5 +1,6 @@
 // The way of the message as a picture, through which one steps.
 import { useContext, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { Enlarge } from './controls.mjs';
 import { html, marked } from './html.mjs';
 import { RuleName, Rules } from './rules.mjs';
 import { Choices, StepList } from './steps.mjs';
@@ -118,6 +119,7 @@ export function Diagram({ way, picture, linked, onLink, onPick }) {
                     : html`<${Told} step=${shownStep} ...${{ way, fallen, ruleTexts }} />`}
             </p>
         </div>
+        <${Enlarge} />
         <div class="frame" tabindex="0" role="group" aria-label="Routing steps; use the arrow keys to step through them">
             <${Drawing} step=${shownStep} ...${{ picture, way, linked, onLink, onPick }} />
         </div>

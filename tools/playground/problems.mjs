@@ -20,6 +20,9 @@ function firstProblem(ssbroute, scenario) {
 
 const optionalMembers = ['service_broker_guid', 'lifetime', 'origin_database', 'conversation_begun_at'];
 
+/** A repair makes a duplicate name unique with a prefix, which the user must not see. */
+export const withOwnNames = (text) => text.replaceAll(/ssbroute_copy_\d+_/gu, '');
+
 /** The scenario with a valid value at `where`, or undefined if that is not the location of a field. */
 function repair(scenario, where, today) {
     const steps = stepsOf(where);
@@ -28,7 +31,7 @@ function repair(scenario, where, today) {
     if (optionalMembers.includes(steps.at(-1))) return put(scenario, steps, null);
     if (steps.at(-1) !== 'name') return undefined;
     const duplicate = steps.reduce((value, step) => value[step], scenario);
-    return put(scenario, steps, `${duplicate} (${Number(steps.at(-2)) + 1})`);
+    return put(scenario, steps, `ssbroute_copy_${steps.at(-2)}_${duplicate}`);
 }
 
 /** Each one costs a decision. */
@@ -42,7 +45,7 @@ export function problemsIn(ssbroute, scenario, first, today) {
     const problems = [];
     let repaired = scenario;
     for (let problem = first; problem; problem = firstProblem(ssbroute, repaired)) {
-        problems.push(problem);
+        problems.push({ ...problem, message: withOwnNames(problem.message) });
         repaired = repair(repaired, problem.where, today);
         if (!repaired || problems.length === mostProblems) return { problems };
     }

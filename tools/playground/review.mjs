@@ -1,5 +1,6 @@
 // The panels beside the answer: readings (ambiguities in the documentation) and lint findings.
 import { html } from './html.mjs';
+import { withOwnNames } from './problems.mjs';
 import { RuleName } from './rules.mjs';
 import { countText } from './words.mjs';
 
@@ -47,7 +48,7 @@ export function Findings({ findings, onGoTo }) {
         findings.length === 0
             ? 'Lint: no findings'
             : `Lint: ${countText(findings.length, 'finding')}${errors > 0 ? `, ${countText(errors, 'error')}` : ''}`;
-    const goTo = (text, place) => html`<button type="button" class="plain" onClick=${() => onGoTo(place)}>${text}</button>`;
+    const goTo = (text, place) => html`<button type="button" class="plain" onClick=${() => onGoTo(place)}>${withOwnNames(text)}</button>`;
     return html`<details class="findings">
         <summary>${summary}</summary>
         <ul>

@@ -1,5 +1,5 @@
-// What the fragment of the page's address holds: everything that the page shows (a share link), or pasted text (links from release 0.1.0).
-import { emptyEstate, fromShared, pastedFile, toShared, withFiles } from './estate/state.mjs';
+// What the fragment of the page's address holds: a scenario or a configuration (a share link), or pasted text (links from release 0.1.0).
+import { emptyEstate, fromShared, pastedFile, withFiles } from './estate/state.mjs';
 import { isScenario } from './scenario.mjs';
 import { begin } from './state.mjs';
 
@@ -15,10 +15,18 @@ export async function fragmentOf({ scenario, readings, assumed, picks, beside = 
     return mark + (await packed(JSON.stringify({ scenario, readings, picks, ...more })));
 }
 
-/** The fragment for an estate that `shareable` has prepared. */
-export const fragmentOfEstate = async (estate) => estateMark + (await packed(JSON.stringify(toShared(estate))));
+/** Browsers follow addresses of up to 2 MB. */
+const longestFragment = 2_000_000;
 
-/** The estate of a fragment that holds files or pasted text; null for any other fragment. */
+/** The fragment for a {configuration, aliases, options}, or null if it would be too large to open. */
+export async function fragmentOfEstate(shared) {
+    const text = JSON.stringify(shared);
+    if (new Blob([text]).size > greatestLength) return null;
+    const fragment = estateMark + (await packed(text));
+    return fragment.length > longestFragment ? null : fragment;
+}
+
+/** The estate of a fragment that holds a configuration, files or pasted text; null for any other fragment. */
 export async function estateOf(fragment) {
     if (fragment.startsWith(pastedMark)) return withFiles(emptyEstate, [pastedFile(await unpacked(fragment.slice(pastedMark.length)))]);
     return fragment.startsWith(estateMark) ? fromShared(JSON.parse(await unpacked(fragment.slice(estateMark.length)))) : null;

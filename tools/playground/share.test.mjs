@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
+import { randomBytes } from 'node:crypto';
 import { test } from 'node:test';
 import { deflateRawSync } from 'node:zlib';
-import { estateOf, fragmentOf, stateOf } from './share.mjs';
+import { estateOf, fragmentOf, fragmentOfEstate, stateOf } from './share.mjs';
 import { begin } from './state.mjs';
 
 const state = {
@@ -65,6 +66,13 @@ test('a damaged link is an error', { skip }, async () => {
     await assert.rejects(stateOf(fragment({})), /holds no scenario/u);
     await assert.rejects(stateOf(fragment({ ...state, picks: [-1] })), /holds no scenario/u);
     await assert.rejects(stateOf(fragment({ ...state, readings: [] })), /holds no scenario/u);
+});
+
+test('a configuration gets no link that would not open', { skip }, async () => {
+    const linkTo = (configuration) => fragmentOfEstate({ configuration, aliases: [], options: {} });
+    assert.deepEqual(JSON.parse((await estateOf(await linkTo({ instances: [] }))).files[0].content), { instances: [] });
+    assert.equal(await linkTo('ö'.repeat(9_000_000)), null);
+    assert.equal(await linkTo(randomBytes(1_600_000).toString('base64')), null);
 });
 
 test('a link that unpacks to too much is an error', { skip }, async () => {

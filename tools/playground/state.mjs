@@ -24,7 +24,7 @@ export const withMessage = (state, scenario) => ({
 });
 
 export function withReading(state, { id, answers }, answer) {
-    const { [id]: _, ...others } = state.readings;
+    const { [id]: _, ...others } = readingsOfWay(state);
     const preferred = answers.find((one) => one.preferred).answer;
     const readings = answer === preferred ? others : { ...others, [id]: answer };
     return { ...state, readings, assumed: {}, picks: [] };

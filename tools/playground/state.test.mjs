@@ -10,6 +10,11 @@ test('only readings that are not at their preferred answer are kept', () => {
     assert.deepEqual(withReading(dropped, reading, 'delay').readings, {});
 });
 
+test('an answer keeps the other answers that a contested outcome has selected', () => {
+    const looked = withWay(begin({}), { assumed: { other: 'kept', r: 'drop' }, picks: [] });
+    assert.deepEqual(readingsOfWay(withReading(looked, reading, 'delay')), { other: 'kept' });
+});
+
 test('an edit forgets the way that was looked at', () => {
     const looked = withWay(begin('one'), { assumed: { r: 'drop' }, picks: [1] });
     assert.deepEqual(readingsOfWay(looked), { r: 'drop' });

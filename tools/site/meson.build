@@ -19,7 +19,7 @@ if get_option('b_sanitize') == 'none'
         suite: 'site',
         timeout: 120,
     )
-    foreach name : ['site', 'playground', 'editing', 'estate', 'estate-input', 'servers', 'sharing']
+    foreach name : ['site', 'playground', 'editing', 'estate', 'estate-input', 'servers', 'sharing', 'phone']
         test(
             name + ' in a browser',
             node_test,

@@ -7,13 +7,20 @@ import { inPageWords, unnamedServer, withControlNames } from './wording.mjs';
 
 const filledIn = (options) => Object.fromEntries(Object.entries(options).filter(([, value]) => value !== ''));
 
-const variableLine = /^\s*([^=\s]+)\s*=(.*)$/u;
-const variablesOf = (text) => Object.fromEntries(listOf(text).map((line) => line.match(variableLine).slice(1)));
+const variableLine = /^([^=\s]+)\s*=\s*(.*)$/u;
+const variablesOf = (text) => Object.fromEntries(listOf(text).map((line) => line.trim().match(variableLine).slice(1)));
 
-/** Returns {result, where, lint}, {question} or {error}. */
+/** The answers for the places that could send to the target service, but that `result` does not cover. */
+function otherSenders(result, where) {
+    const senderOf = ({ instance, message }) => JSON.stringify([instance, message.origin_database]);
+    const covered = new Set(result.answers.map(senderOf));
+    return where({ known_senders: false }).answers.filter((answer) => !covered.has(senderOf(answer)));
+}
+
+/** Returns {result, otherSenders, where, lint, save}, {question} or {error}. */
 function ask(ssbroute, estate) {
     const { database, now, variables, ...message } = estate.options;
-    const invalid = listOf(variables).find((line) => !variableLine.test(line));
+    const invalid = listOf(variables).find((line) => !variableLine.test(line.trim()));
     if (invalid) return { error: { where: '/variables', message: `expected NAME=VALUE, found '${invalid}'` } };
     const files = estate.files.map(({ name, server, content }) => ({ name, content, server: server.trim(), folder: folderOf({ name }) }));
     const reading = {
@@ -22,14 +29,24 @@ function ask(ssbroute, estate) {
         lenient: estate.isLenient,
         aliases: estate.aliases,
     };
+    const asked = message.to !== '' && { ...filledIn(message), known_senders: true };
     const where = (more) => {
-        const result = ssbroute.where(files, { ...reading, ...(message.to !== '' && filledIn(message)), distinct: true, ...more });
+        const result = ssbroute.where(files, { ...reading, ...asked, distinct: true, ...more });
         return inPageWords(result, result.servers ?? []);
     };
     try {
         const { server_question: question, ...result } = where({ map: 'svg', ask_for_servers: true });
         if (!result.answers) return { question };
-        return { question, result, where, lint: () => inPageWords(ssbroute.lint(files, reading), result.servers) };
+        // Further queries use the same time, even if a lifetime has passed since.
+        reading.now = result.now;
+        return {
+            question,
+            result,
+            otherSenders: asked && message.from === '' ? otherSenders(result, where) : [],
+            where,
+            lint: () => inPageWords(ssbroute.lint(files, reading), result.servers),
+            save: () => ssbroute.importSql(files, { ...reading, redact_statuses: true }),
+        };
     } catch (error) {
         if (error instanceof ssbroute.SsbrouteError) return { error };
         throw error;
@@ -77,7 +94,7 @@ function askUntilAccepted(ssbroute, estate, setAside = 0) {
 
 /**
  * Returns one of these, each with the `unusedAliases`:
- * - {result, where, lint}, where the two functions run further queries on the same input
+ * - {result, otherSenders, where, lint, save}, where the functions run further queries on the same input
  * - {question} if files need a server, with or without a result that assumes one
  * - {optionProblems} if options are invalid
  * - {problems} if files are

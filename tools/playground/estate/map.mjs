@@ -1,6 +1,6 @@
 // The library's map, with each hop as a button that opens its routing decision.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { SaveButton } from '../controls.mjs';
+import { Enlarge, SaveButton } from '../controls.mjs';
 import { Dialog } from '../fields.mjs';
 import { html } from '../html.mjs';
 import { WayView } from '../picture.mjs';
@@ -33,9 +33,6 @@ export function MapView({ ssbroute, map, where, onExplore }) {
             hop.setAttribute('tabindex', '0');
         }
         frame.current.replaceChildren(svg);
-        // On a narrow screen, start where the message stops.
-        const stop = svg.querySelector('.hop.blocked .chip');
-        if (stop) frame.current.scrollLeft += stop.getBoundingClientRect().right + 40 - frame.current.getBoundingClientRect().right;
     }, [map]);
     const selected = (event) => {
         const hop = event.target.closest('.hop');
@@ -45,7 +42,8 @@ export function MapView({ ssbroute, map, where, onExplore }) {
         setOpened({ key: event.timeStamp, title: `Routing decision on ${decision.server}`, decision });
     };
     const save = (format, label) => html`<${SaveButton} name=${`map.${format}`} content=${() => where({ map: format }).map}>${label}<//>`;
-    return html`<div ref=${frame} class="frame map" role="group" aria-label="Map" tabindex="0" onClick=${selected} onKeyDown=${selected}></div>
+    return html`<${Enlarge} />
+        <div ref=${frame} class="frame map" role="group" aria-label="Map" tabindex="0" onClick=${selected} onKeyDown=${selected}></div>
         <div class="bar aside">
             <p>Select a hop to see its routing decision step by step.</p>
             <div class="tools">Save as ${save('svg', 'SVG')} ${save('mmd', 'Mermaid')} ${save('dot', 'Graphviz')}</div>

@@ -16,9 +16,13 @@ const verdicts = {
 
 const worstVerdict = (answers) => Object.keys(verdicts).find((verdict) => answers.some((answer) => answer.verdict === verdict));
 
-/** The groups with their answers and their original index, blocked ones first. */
+/** The groups with their answers and their original index, blocked ones first. An answer stands for all of its waiting messages. */
 function groupsByUrgency({ groups, answers }) {
-    const resolved = groups.map((group, index) => ({ ...group, index, answers: group.answers.map((answer) => answers[answer]) }));
+    const resolved = groups.map((group, index) => {
+        const members = group.answers.map((answer) => answers[answer]);
+        const waiting = members.reduce((sum, answer) => sum + (answer.waiting?.count ?? 0), 0);
+        return { index, answers: members, messages: waiting || group.messages };
+    });
     return Object.keys(verdicts).flatMap((verdict) => resolved.filter((group) => worstVerdict(group.answers) === verdict));
 }
 
@@ -56,6 +60,14 @@ function Group({ messages, answers, offerFor, onShow }) {
     </article>`;
 }
 
+/** Answers that are not counted in the groups. */
+function Uncounted({ summary, answers, offerFor }) {
+    if (answers.length === 0) return null;
+    return html`<${Disclosure} summary=${summary}>
+        ${() => html`<div class="stack">${answers.map((answer) => html`<${Group} answers=${[answer]} offerFor=${offerFor} />`)}</div>`}
+    <//>`;
+}
+
 /** Management Studio needs a byte order mark to recognize UTF-8. */
 const forManagementStudio = (script) => (/^\p{ASCII}*$/u.test(script) ? script : `\uFEFF${script}`);
 
@@ -73,7 +85,7 @@ function FixScript({ script }) {
 }
 
 /** `children` are shown below the verdict. */
-export function Report({ ssbroute, estate, diagnosis: { result, where }, onChange, onExplore, children }) {
+export function Report({ ssbroute, estate, diagnosis: { result, where, otherSenders: others }, onChange, onExplore, children }) {
     // Options of `where` that change the map. They last until the next diagnosis.
     const [chosen, setChosen] = useState({});
     const variant = chosen.result === result ? chosen.variant : undefined;
@@ -111,10 +123,8 @@ export function Report({ ssbroute, estate, diagnosis: { result, where }, onChang
                     onShow=${groups.length > 1 && (() => show({ map_group: index }))}
                 />`}
             <//>
-            ${notWaiting.length > 0 &&
-            html`<${Disclosure} summary=${`${countText(notWaiting.length, 'more conversation')} in the scripts`}>
-                ${() => html`<div class="stack">${notWaiting.map((answer) => html`<${Group} answers=${[answer]} offerFor=${offerFor} />`)}</div>`}
-            <//>`}
+            <${Uncounted} summary=${`${countText(notWaiting.length, 'more conversation')} in the scripts`} answers=${notWaiting} offerFor=${offerFor} />
+            <${Uncounted} summary=${`${countText(others.length, 'other possible sender')}, with no message in the files`} answers=${others} offerFor=${offerFor} />
         </section>
         ${diagnostics.some(({ fix }) => fix) && html`<${FixScript} script=${script} />`}`;
 }

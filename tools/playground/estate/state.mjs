@@ -7,7 +7,7 @@ export const emptyEstate = {
     isLenient: false,
 };
 
-/** A file never replaces another one, even of the same name. */
+/** A file with the name of a listed one is numbered. */
 export function withFiles(estate, added) {
     const names = new Set(estate.files.map(({ name }) => name));
     const renamed = added.map((file) => {
@@ -45,7 +45,8 @@ export function withMovedEntry(estate, index, step) {
     return { ...estate, files: entries.flatMap(([, files]) => files) };
 }
 
-export const pastedFile = (content) => ({ name: 'Pasted text', content });
+export const pastedName = 'Pasted text';
+export const pastedFile = (content) => ({ name: pastedName, content });
 
 function withChangedFiles(estate, names, change) {
     return { ...estate, files: estate.files.map((file) => (names.includes(file.name) ? { ...file, ...change } : file)) };
@@ -83,18 +84,16 @@ export function serverGroups(names) {
 
 const isText = (value) => typeof value === 'string';
 
-/** Pasted and edited files exist only in the page. */
-export const hasUnsavedText = ({ files }) => files.some(({ content, isExample }) => !isExample && isText(content));
+/** Pasted and edited files exist only in the page. `linked` is the estate of the link that was opened, if any. */
+export const hasUnsavedText = ({ files }, linked) => files.some((file) => !file.isExample && isText(file.content) && !linked?.files.includes(file));
 
-/** The estate as JSON, for a share link. */
-export function toShared(estate) {
-    const binary = (bytes) => Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
-    const files = estate.files.map(({ content, ...file }) => ({ ...file, ...(isText(content) ? { text: content } : { bytes: binary(content) }) }));
-    return { ...estate, files };
-}
+const sharedFile = (configuration) => ({ name: 'Shared configuration.json', server: '', text: JSON.stringify(configuration, null, 1) });
 
-/** Throws if the link does not hold an estate. Links from before 0.11.0 have one `isExample` for all files. */
-export function fromShared({ files, aliases, options, isLenient, isExample }) {
+/**
+ * Throws if the link does not hold an estate. Links from before 0.13.0 have `files` instead of a `configuration`, and those from
+ * before 0.11.0 have one `isExample` for all files.
+ */
+export function fromShared({ configuration, files = [sharedFile(configuration)], aliases, options, isLenient, isExample }) {
     const texts = [
         ...files.flatMap(({ name, server, text, bytes }) => [name, server, text ?? bytes]),
         ...aliases.flatMap(({ host, server }) => [host, server]),

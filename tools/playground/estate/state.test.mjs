@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { emptyEstate, fromShared, serverGroups, toShared, withFiles, withMovedEntry, withServer, withText, withoutExample } from './state.mjs';
+import { emptyEstate, fromShared, serverGroups, withFiles, withMovedEntry, withServer, withText, withoutExample } from './state.mjs';
 
 const named = (...names) => names.map((name) => ({ name, content: '' }));
 const namesIn = ({ files }) => files.map(({ name }) => name);
@@ -18,7 +18,7 @@ test("only an example file that was edited is the user's", () => {
 });
 
 test('an earlier link to the example opens as the example', () => {
-    const shared = { ...toShared(withFiles(emptyEstate, named('a.sql'))), isExample: true };
+    const shared = { ...emptyEstate, files: [{ name: 'a.sql', server: '', text: '' }], isExample: true };
     assert.deepEqual(namesIn(withoutExample(fromShared(shared))), []);
 });
 
@@ -37,8 +37,10 @@ test("hosts are suggested by file or by folder, but never by the page's own labe
     assert.deepEqual(hosts(), []);
 });
 
-test('text and bytes survive sharing, and other data is rejected', () => {
+test('an earlier link has its text and bytes, and other data is rejected', () => {
     const estate = withFiles(emptyEstate, [{ name: 'a', content: 'Größe' }, { name: 'b', content: Uint8Array.of(255, 254, 0, 128) }]);
-    assert.deepEqual(fromShared(JSON.parse(JSON.stringify(toShared(estate)))), estate);
+    const files = [{ name: 'a', server: '', text: 'Größe' }, { name: 'b', server: '', bytes: '\xff\xfe\x00\x80' }];
+    assert.deepEqual(fromShared({ ...emptyEstate, files }), estate);
+    assert.throws(() => fromShared({ aliases: [], options: {} }), /holds no estate/u);
     assert.throws(() => fromShared({ ...emptyEstate, files: [{ name: 7 }] }), /holds no estate/u);
 });

@@ -75,9 +75,11 @@ function Answer(props) {
         <${Disclosure} summary="Check all routes (lint)">${() => html`<${LintFindings} ...${props} />`}<//>`;
 }
 
-export function EstateView({ ssbroute, past, intake, onChange, onExplore }) {
+/** Sets the ref `diagnosed` to the {estate, diagnosis} that is shown. */
+export function EstateView({ ssbroute, past, intake, diagnosed, onChange, onExplore }) {
     const estate = past.present;
     const { given: diagnosis, of: settled } = useAnswer(past, (asked) => diagnose(ssbroute, asked));
+    diagnosed.current = { estate: settled, diagnosis };
     return html`<div class="estate">
         <section class="stack" aria-labelledby="files-heading">
             <div class="bar">

@@ -228,6 +228,37 @@ explorerTest('every wrong cell is marked', async ({ page, cell, paste }) => {
     assert.equal(await page.locator('.cell[aria-invalid]').count(), wrong.length);
 });
 
+explorerTest("messages about a duplicate route or database use only the user's names", async ({ page, cell, paste, section }) => {
+    const assertOwnNames = async (database) => {
+        await page.locator('.findings').getByRole('button', { name: `${database}: OrderPartsRoute` }).nth(1).waitFor();
+        const text = await page.locator('main').innerText();
+        assert.deepEqual([...new Set(text.match(/\w*OrderPartsRoute(?: \(\d+\))?/gu))], ['OrderPartsRoute']);
+        assert.deepEqual([...new Set(text.match(/\w*_msdb|msdb \(\d+\)/gu))], []);
+    };
+    await cell(sales, 2, 'name').click();
+    await paste('OrderPartsRoute\tOrderParts\tNULL\tNULL\tTCP://host2.Adventure-Works.com:4022/\tNULL');
+    await awaitMessage(page, cell(sales, 2, 'name'), /OrderPartsRoute/u);
+    await page.locator('.findings summary').click();
+    await assertOwnNames(sales);
+    await section(sales).getByLabel('Database', { exact: true }).fill('msdb');
+    await assertOwnNames('msdb');
+});
+
+explorerTest('the readings follow the selected outcome', async ({ page, load, press }) => {
+    const answer = (name) => page.getByRole('group', { name: 'absent-service-outgoing' }).getByRole('radio', { name, checked: true });
+    const selected = (name) => page.getByRole('button', { name, pressed: true });
+    await load(c1);
+    await answer('delay').waitFor();
+    await press(/^Dropped/u);
+    await selected(/^Dropped/u).waitFor();
+    await answer('drop').waitFor();
+    await press(/^Delayed/u);
+    await answer('delay').waitFor();
+    await press(/^Dropped/u);
+    await page.getByRole('group', { name: 'absent-service-outgoing' }).getByRole('radio', { name: 'delay' }).check();
+    await selected(/^Delayed/u).waitFor();
+});
+
 explorerTest('the time can be "now"', async ({ page, permitted, taken }) => {
     await page.getByText('Time and sender').click();
     for (const label of ['Now', 'Conversation start time']) await page.getByLabel(label, { exact: true }).fill('now');

@@ -1,16 +1,14 @@
 // How the playground's estate view treats its input: the order and the servers of files, the example, and invalid files and options.
 import assert from 'node:assert/strict';
-import { execFileSync } from 'node:child_process';
-import { join, resolve } from 'node:path';
-import { estateActions, exportOf, folder, read, write } from './estate-page.mjs';
+import { join } from 'node:path';
+import { estateActions, exportOf, folder, read, run, write } from './estate-page.mjs';
 import { testOverHttpAndFromDisk } from './http-and-disk.mjs';
-import { program } from './playground-page.mjs';
 
 const question = 'Which server does each file belong to?';
 const [sales01, parts01] = ['exports/sales01.json', 'exports/parts01.json'];
 
 const estateTest = (name, body) => testOverHttpAndFromDisk(name, (page) => body(estateActions(page)));
-const where = (...args) => execFileSync(resolve(program), ['where', ...args], { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
+const where = (...args) => run('where', ...args);
 const fileNames = (page) => page.locator('.file .file-name b').allTextContents();
 
 estateTest('the saved fix is applied after a server that was added', async ({ choose, addServer, heading, saved }) => {
@@ -102,6 +100,66 @@ estateTest('scripts that each create an endpoint get a question', async ({ page,
     }
     await press('Use these host names');
     await heading('The conversation is blocked');
+});
+
+estateTest("a folder's README is skipped after its scripts get their servers", async ({ page, press, heading }) => {
+    for (const name of ['sales-by-edge.sql', 'edge.sql']) write(`deploy/${name}`, read(name));
+    for (const readme of ['# Deployment', "# Deployment\n\nTo undo it:\n\n```sql\nUSE Sales;\nDROP SERVICE OrderEntry;\n```\n"]) {
+        write('deploy/README.md', readme);
+        await press('Clear all');
+        await page.getByLabel('Choose a folder').setInputFiles(join(folder, 'deploy'));
+        await page.getByLabel('Host of deploy/sales-by-edge.sql').fill('sales.example');
+        await page.getByLabel('Host of deploy/edge.sql').fill('edge.example');
+        await press('Use these host names');
+        await heading('The conversation is blocked');
+        assert.match(await page.locator('.remarks').textContent(), /skipped 1 file.*README\.md/u);
+    }
+});
+
+estateTest("with only a target service, the verdict covers the input's own dialogs", async ({ page, choose, press, heading, settled }) => {
+    await choose('two-servers.sql');
+    const script = await page.locator('.script').textContent();
+    await page.getByLabel('To service').fill('OrderParts');
+    const others = page.getByText('3 other possible senders');
+    await others.waitFor();
+    await heading('The conversation is blocked');
+    assert.match((await page.locator('.group h3').allTextContents()).join('|'), /^✕ Blocked 1 message to\s*OrderParts from Sales on sales01$/u);
+    assert.equal(await page.locator('.script').textContent(), script);
+    await press('Try the fix');
+    await heading('With the fix: The message arrives');
+    assert.equal(await page.locator('.hop.blocked').count(), 0);
+    await others.click();
+    await heading(/^✕ Blocked\s+OrderParts from outside on sales01/u);
+
+    await press('Clear all');
+    await choose(write('queued.json', exportOf('SHOP01', 'Shop', 'Orders', ['Stock', 'Stock', 'Billing'])));
+    await page.getByLabel('To service').fill('Stock');
+    await page.getByText('1 other possible sender').waitFor();
+    await settled();
+    await heading(/2 messages to\s*Stock from Shop on SHOP01/u);
+});
+
+estateTest('a file with the name of a listed one can replace it', async ({ page, choose, row, press, heading }) => {
+    const addCorrected = () =>
+        page.getByLabel('Choose files').setInputFiles(join(folder, write('corrected/two-servers.sql', read('two-servers.sql').replace("'orderparts'", "'OrderParts'"))));
+    await choose('two-servers.sql', write('last.sql', 'PRINT 1;'));
+    await heading('The conversation is blocked');
+    await addCorrected();
+    await press('Replace two-servers.sql');
+    await heading('The message arrives');
+    assert.deepEqual(await fileNames(page), ['two-servers.sql', 'last.sql']);
+    await press('Undo');
+    await heading('The conversation is blocked');
+    await addCorrected();
+    await press('Keep both');
+    await row('two-servers (2).sql').waitFor();
+});
+
+estateTest('spaces around the name and the value of a SQLCMD variable are ignored', async ({ page, choose, heading }) => {
+    await page.getByText('Options', { exact: true }).click();
+    await page.getByLabel('SQLCMD variables').fill(' Addr = TCP://parts01:4022\nTarget\t=\tOrderParts ');
+    await choose(write('variables.sql', read('two-servers.sql').replace('TCP://parts01:4022', '$(Addr)').replace('orderparts', '$(Target)')));
+    await heading('The message arrives');
 });
 
 estateTest("the user's files replace what is left of the example, and the options stay", async ({ page, row, choose }) => {

@@ -12,6 +12,9 @@ process.on('exit', () => rmSync(folder, { recursive: true }));
 
 export const read = (name) => readFileSync(resolve(folder, name), 'utf8');
 
+/** What the program prints. */
+export const run = (...args) => execFileSync(resolve(program), args, { cwd: folder, encoding: 'utf8', stdio: 'pipe' });
+
 export function write(name, content) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), content);

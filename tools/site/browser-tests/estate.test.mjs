@@ -174,14 +174,14 @@ estateTest('a hop opens its decision from the keyboard', async ({ page, press })
     await page.getByRole('button', { name: 'Forwarded to TCP://parts.example:4022' }).waitFor();
 });
 
-estateTest('a share link restores the files, which otherwise stay out of the address', async ({ page, choose, press, assertSameAsCommand }) => {
-    await choose('sales.sql');
+estateTest('a share link restores the diagnosis, which otherwise stays out of the address', async ({ page, choose, press, assertSameAsCommand }) => {
+    await choose('exports/sales01.json', 'exports/parts01.json');
     await press('Share link');
     const link = await page.getByRole('dialog').getByRole('textbox').inputValue();
     assert.equal(new URL(page.url()).hash, '');
     await page.goto('about:blank');
     await page.goto(link);
-    await assertSameAsCommand('sales.sql');
+    await assertSameAsCommand('exports');
 });
 
 estateTest('markup in names stays text', async ({ page, choose, row }) => {
