@@ -315,8 +315,8 @@ private:
         }
     }
 
-    // Records the steps that restart a quiet period. A discard that is not optional occurs only while the
-    // copy's path does not work, so it needs no distinction.
+    // Records the steps that restart a quiet period or end a conversation. A discard that is not optional
+    // occurs only while the copy's path does not work, so it needs no distinction.
     void record_step(MessageKey key, Observation const& step) {
         auto& side = progress(key);
         bool const is_discard = step.kind == ObservationKind::discard || step.kind == ObservationKind::drop;
@@ -324,6 +324,8 @@ private:
             auto& attempts = attempts_.try_emplace(key, Attempts{step.at}).first->second;
             if (is_discard) attempts.discards.insert(step.at);
         }
+        if (step.part == Part::error && step.kind == ObservationKind::error)
+            errors_.try_emplace(time_.send(key).conversation, step.at);
         if (step.part != Part::acknowledgement) return;
         if (is_discard) side.acknowledgement_discards.insert(step.at);
         if (step.kind == ObservationKind::pin && side.pinned.empty()) side.pinned.insert(step.at);
@@ -537,17 +539,21 @@ private:
         return blocked != own.blocked.end() && *blocked < *own.connection_failures.rbegin();
     }
 
-    // Whether the conversation may have ended `by` a deadline, or one of its targets before `until`.
+    // Whether the conversation may have ended `by` a deadline. A target's end or an error counts `until` the
+    // period ends.
     bool may_have_ended(std::size_t conversation, std::vector<Target> const& all, UtcTime by, UtcTime until) {
         auto const& dialog = time_.dialog(conversation);
         if (std::min(dialog.expires, time_.end_of(dialog.initiator)) <= time_.latest(by)) return true;
+        if (std::any_of(all.begin(), all.end(), [&](Target one) { return time_.end_of(one.side) < until; }))
+            return true;
+        if (level_ == Level::steps) return errors_.contains(conversation) && errors_.at(conversation) < until;
         auto const begin = first_phase(conversation);
-        bool may_be_dropped = outward_paths(conversation).may_drop(begin);
-        for (auto const target : all) {
-            if (time_.end_of(target.side) < until) return true;
-            may_be_dropped = may_be_dropped || (!dialog.target_sends.empty() &&
-                                                return_paths(conversation, target).may_drop(begin));
-        }
+        auto const may_drop_reply = [&](Target one) {
+            return return_paths(conversation, one).may_drop(begin);
+        };
+        bool const may_be_dropped =
+            outward_paths(conversation).may_drop(begin) ||
+            (!dialog.target_sends.empty() && std::any_of(all.begin(), all.end(), may_drop_reply));
         return may_be_dropped && profile_.answer<UnroutableForward>() == UnroutableForward::error;
     }
 
@@ -564,6 +570,8 @@ private:
     // By conversation and side.
     std::map<std::pair<std::size_t, SentBy>, Progress> progress_;
     std::map<MessageKey, Attempts> attempts_;
+    // By conversation, when the first error reached a sender. Known only at the level `steps`.
+    std::map<std::size_t, UtcTime> errors_;
     // By conversation and target.
     std::map<std::pair<std::size_t, Incarnation>, UtcTime> first_deliveries_;
 };

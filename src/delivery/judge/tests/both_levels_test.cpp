@@ -78,6 +78,17 @@ TEST_F(BothLevelsTest, OnlyTheFirstPinRestartsTheQuietPeriod) {
     EXPECT_TRUE(loses_a_message(pins));
 }
 
+TEST_F(BothLevelsTest, OnlyAnErrorThatArrivedExcusesALoss) {
+    profile.prefer(ReadingOverTime::unroutable_forward, 1);
+    set_up({route_to("hub")}, {send(0, "m"), alter_route(10, route_to("store")), end(900)});
+    parts.instances[at_hub] = instance("hub", {});
+    auto error = answer(0, "shop", Kind::error);
+    error.part = Part::error;
+    EXPECT_FALSE(loses_a_message({}, Level::deliveries));
+    EXPECT_FALSE(loses_a_message({error}));
+    EXPECT_TRUE(loses_a_message({}));
+}
+
 TEST_F(BothLevelsTest, TellsAWrongStepFromALostMessage) {
     parts.parameters.resend_after = {};
     set_up({route_to("store")}, {send(0, "m"), end(300)});
