@@ -43,9 +43,8 @@ std::vector<ServerId> servers_named_in(Estate const& estate, std::string_view or
 
 // An empty origin means "from outside". Database names are case-insensitive under most collations.
 std::vector<std::optional<std::string>> origins_on(Estate const& estate, ServerId server, bool is_named,
-                                                   Question const& question,
+                                                   Message const& message,
                                                    std::vector<std::string_view> const& spellings) {
-    auto const& message = *question.message;
     auto const& instance = estate.routing(server);
     if (auto const& origin = message.origin_database) {
         if (instance.database(*origin) != nullptr) return {origin};
@@ -60,7 +59,7 @@ std::vector<std::optional<std::string>> origins_on(Estate const& estate, ServerI
     for (auto const& database : instance.databases()) {
         candidate.message.origin_database = database.name;
         if ((&database != &instance.msdb() && mentions(database, spellings)) ||
-            (question.prefers_known_senders && !conversations_like(estate, candidate).empty()))
+            !conversations_like(estate, candidate).empty())
             origins.emplace_back(database.name);
     }
     return origins;
@@ -94,7 +93,7 @@ Expected<std::vector<Conversation>> conversations_asked(Estate const& estate, Qu
     auto const named = servers_named_in(estate, message.origin_database.value_or(""));
     std::vector<Conversation> asked;
     for (ServerId id = 0; id < estate.size(); ++id)
-        for (auto& origin : origins_on(estate, id, is_one_of(id, named), question, spellings)) {
+        for (auto& origin : origins_on(estate, id, is_one_of(id, named), message, spellings)) {
             Conversation one{id, message, question.from_service};
             one.message.origin_database = std::move(origin);
             if (!one.from_service) one.from_service = usual_sender(estate, one);

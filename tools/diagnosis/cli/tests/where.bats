@@ -304,6 +304,19 @@ SQL
     contains "OrderParts from Sales: send to TCP://host2.example:4022, by route OrderPartsRoute" "Nobody from Sales: delay"
 }
 
+@test "--to without --from includes a database that only has a dialog to the service" {
+    cat >sender.sql <<'SQL'
+CREATE DATABASE Store; CREATE DATABASE Shop;
+GO
+USE Store; CREATE QUEUE Inbox; CREATE SERVICE Stock ON QUEUE Inbox ([DEFAULT]);
+USE Shop; CREATE QUEUE Inbox; CREATE SERVICE Orders ON QUEUE Inbox; DROP ROUTE AutoCreatedLocal;
+BEGIN DIALOG @h FROM SERVICE Orders TO SERVICE 'Stock' WITH ENCRYPTION = OFF;
+SEND ON CONVERSATION @h;
+SQL
+    run ssbroute where --to Stock sender.sql
+    contains "Stock from Shop: delay"
+}
+
 @test "rows of sys.transmission_queue are answered, and their status is held against the answer" {
     tables
     printf '%s\n' 'database_name,to_service_name,transmission_status' \
