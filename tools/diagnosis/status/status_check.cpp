@@ -27,7 +27,7 @@ bool is_named_by_status(Estate const& estate, Conversation const& waiting, Diagn
     if (fault.server != server.name || symptom_of(estate, waiting) == Symptom::none) return false;
     auto const text = waiting.transmission_status.value_or("");
     auto const status = known_status(text) != nullptr ? *known_status(text) : KnownStatus{};
-    auto const inner = inner_error(text) != nullptr ? inner_error(text)->number : std::nullopt;
+    int const inner = inner_error(text) != nullptr ? inner_error(text)->number.value_or(0) : 0;
     bool const is_unavailable_target =
         status.number == 28012 &&
         is_one_of(Site{waiting.server, fault.database}, estate.sites_with(waiting.message.to_service_name));
