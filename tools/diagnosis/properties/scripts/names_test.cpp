@@ -165,10 +165,11 @@ TEST(ServerNames, AMergeSuppliesNoAddress) {
                                   "USE Stock CREATE ROUTE Far WITH SERVICE_NAME = 'Far', "
                                   "ADDRESS = 'TCP://store.lab.test:4022'");
     auto const import = imported({{"", {store("depot"), depot(""), script("store.lab.test"), lab_route}}});
-    auto earlier_release = import;
-    earlier_release.instances.front().background.facts.merged_names.clear();
-    for (auto const& one : {import, earlier_release})
-        EXPECT_THAT(result_of({saved(one)}).verified, ElementsAre("DEPOT TCP://STORE:4022"));
+    auto earlier_release = formats::write_import(import);
+    earlier_release.erase("ssbroute_import");
+    earlier_release["instances"][0]["facts"].erase("merged_names");
+    for (auto const& one : {saved(import), Source{"saved.json", earlier_release.dump()}})
+        EXPECT_THAT(result_of({one}).verified, ElementsAre("DEPOT TCP://STORE:4022"));
     EXPECT_THAT(Result({{"", {store("depot"), depot("")}}, {"store.lab.test", {{"u.sql", extra}}}}).verified,
                 ElementsAre("DEPOT TCP://STORE:4022"));
 }
