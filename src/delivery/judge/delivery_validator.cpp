@@ -108,7 +108,7 @@ private:
     };
     // The steps of an undelivered message, at the level `steps`.
     struct Attempts {
-        UtcTime first;
+        UtcTime first = never();
         Times discards = {};
     };
 
@@ -338,7 +338,7 @@ private:
     // The times at which a required message is missing, and at which its delivery is late. They count only if
     // they are before `until`, when one of the paths stops working.
     struct Deadline {
-        UtcTime until;
+        UtcTime until = never();
         UtcTime missing = never();
         UtcTime late = never();
     };
@@ -402,9 +402,9 @@ private:
 
     // The phases from which a delivery's paths work, with or without forwarders, and until when.
     struct Period {
-        std::size_t works_from;
-        std::size_t direct_from;
-        UtcTime until;
+        std::size_t works_from = 0;
+        std::size_t direct_from = 0;
+        UtcTime until = never();
     };
 
     // The deadline of the side's first undelivered message, in the first period of its paths that ends after

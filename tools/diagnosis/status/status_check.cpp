@@ -27,26 +27,27 @@ bool is_named_by_status(Estate const& estate, Conversation const& waiting, Diagn
     if (fault.server != server.name || symptom_of(estate, waiting) == Symptom::none) return false;
     auto const text = waiting.transmission_status.value_or("");
     auto const status = known_status(text) != nullptr ? *known_status(text) : KnownStatus{};
+    int const number = status.number.value_or(0);
     int const inner = inner_error(text) != nullptr ? inner_error(text)->number.value_or(0) : 0;
     bool const is_unavailable_target =
-        status.number == 28012 &&
+        number == 28012 &&
         is_one_of(Site{waiting.server, fault.database}, estate.sites_with(waiting.message.to_service_name));
     switch (fault.kind) {
         case Kind::master_key_missing:
         case Kind::master_key_not_openable: return reports_master_key(text);
-        case Kind::remote_service_binding_missing: return status.number == missing_binding_status;
+        case Kind::remote_service_binding_missing: return number == missing_binding_status;
         case Kind::cross_database_not_trusted: return inner == 916;
         case Kind::invalid_database_owner: return inner == 15517 || inner == 33009;
         case Kind::endpoint_missing:
-        case Kind::endpoint_stopped: return status.number == 9666 || status.number == 9748;
+        case Kind::endpoint_stopped: return number == 9666 || number == 9748;
         case Kind::queue_disabled:  // only the target's is an error
             return fault.severity == Severity::error && status.goes_with == GoesWith::local &&
                    status.kind != StatusKind::temporary;
         case Kind::broker_disabled: return is_unavailable_target;
         case Kind::database_unavailable:
             return is_unavailable_target ||
-                   (status.number == 28075 && fault.database == waiting.message.origin_database) ||
-                   ((status.number == 9788 || status.number == 9790) && fault.database == "msdb");
+                   (number == 28075 && fault.database == waiting.message.origin_database) ||
+                   ((number == 9788 || number == 9790) && fault.database == "msdb");
         default: return false;
     }
 }
