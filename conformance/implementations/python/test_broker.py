@@ -36,7 +36,7 @@ UNOBSERVABLE_WITH_OWN_PARAMETERS = "acknowledges-after-the-end"
 def conform(broker_options, *options, derived=False):
     """The exit status and the JSON report."""
     command = [PROGRAM, "conform", "--timelines", "--derived" if derived else "--no-derived", "--impl", shlex.join(BROKER + broker_options),
-               "--report", "json=-", *options]
+               "--timeout", "60", "--report", "json=-", *options]
     done = subprocess.run(command, capture_output=True, text=True, timeout=600)
     assert done.returncode in (0, 1), done.stderr
     return done.returncode, json.loads(done.stdout)
