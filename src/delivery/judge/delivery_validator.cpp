@@ -272,7 +272,9 @@ private:
             found == last_delivered_.end() ? std::nullopt : std::optional(found->second.message);
         if (send.sent_by == SentBy::target && !only_target(std::max(key, last.value_or(key))))
             return std::nullopt;
-        if (last && key < *last) return Violation{{order}, "a later message has already been delivered"};
+        // A delivery at the time of a restore may have gone to the previous incarnation instead.
+        if (last && key < *last && delivered_.contains({*last, database}))
+            return Violation{{order}, "a later message has already been delivered"};
         if (last && time_.latest(at) < found->second.at)
             return Violation{{order},
                              fmt::format("the earlier message {} was not delivered until {}",

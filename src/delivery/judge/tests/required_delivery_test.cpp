@@ -47,6 +47,14 @@ TEST_F(ValidatorTest, DeliveriesDoNotExcuseALossWithALaterChange) {
     EXPECT_EQ(deliveries({}), "permitted");
 }
 
+TEST_F(ValidatorTest, DeliveriesAtTheTimeOfARestoreMayAllBeRepeatedOnce) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {send(0, "m"), send(0, "n"), restore(10), end(100)});
+    History const twice = {delivery(10), delivery(10, "n"), delivery(70), delivery(70, "n")};
+    EXPECT_EQ(deliveries(twice), "permitted");
+    EXPECT_EQ(deliveries(joined({twice, {delivery(80)}})), "4 ORDER-1");
+}
+
 TEST_F(ValidatorTest, DeliveriesAllowAQuietPeriodForAMessageThatMayHaveArrivedEarly) {
     parts.parameters.resend_after = {60};
     set_up({route_to("store")}, {send(0, "m"), send(0, "n"), end(149)});
