@@ -19,6 +19,7 @@
 namespace ssbroute::conformance {
 namespace {
 
+using delivery::Checks;
 using delivery::History;
 using delivery::ProfileOverTime;
 using delivery::Timing;
@@ -73,6 +74,7 @@ struct GivenHistories {
     std::span<History const> histories = {};
     Level level = Level::steps;
     bool is_whole_set = false;
+    Checks checks = Checks::both;
 
     static GivenHistories of(Response const& response) {
         if (auto const* one = std::get_if<OneHistory>(&response)) return {{&one->history, 1}, one->level};
@@ -173,7 +175,7 @@ private:
         auto const wrong =
             std::find_if_not(given.histories.begin(), given.histories.end(), [&](History const& one) {
                 return is_listed(one, given.level) ||
-                       (rules_count && rules_permit(one, {timing_, given.level}));
+                       (rules_count && rules_permit(one, {timing_, given.level, given.checks}));
             });
         return static_cast<std::size_t>(wrong - given.histories.begin());
     }
@@ -231,33 +233,34 @@ Judgement judge_rejected(GoldenTimeline const& golden, GivenHistories const& giv
     return judgement;
 }
 
-// Whether some history has wrong deliveries, whichever answers the open readings get.
-bool always_fails_deliveries(delivery::Timeline const& timeline, GivenHistories const& given,
-                             PartialProfile const& declared, Timing timing, Stop const& stop) {
+struct WrongDelivery {
+    std::size_t history = 0;
+    delivery::Check check;
+};
+
+// Open readings get the answers closest to those in force that permit the deliveries in the histories. A
+// missing delivery is no evidence for another answer, which could then excuse any loss.
+std::optional<WrongDelivery> wrong_delivery(delivery::Timeline const& timeline, GivenHistories const& given,
+                                            PartialProfile const& declared, Timing timing, Stop const& stop) {
+    std::optional<WrongDelivery> under_declared;
     for (ProfileSearch search(declared.answers); !search.is_finished() && !stop.requested();) {
         Answers consulted = 0;
         auto profile = profile_over_time(search.current());
         profile.consulted = &consulted;
-        auto const fails = [&](History const& one) {
-            return fails_deliveries(timeline, profile, one, {timing, given.level});
-        };
-        if (std::none_of(given.histories.begin(), given.histories.end(), fails)) return false;
+        std::optional<WrongDelivery> forbidden;
+        std::optional<WrongDelivery> missing;
+        for (std::size_t i = 0; i < given.histories.size() && !forbidden; ++i) {
+            auto found =
+                check(timeline, profile, given.histories[i], {timing, given.level, Checks::deliveries});
+            if (found.verdict == delivery::Check::Verdict::permitted || found.is_undecided) continue;
+            (found.verdict == delivery::Check::Verdict::incomplete ? missing : forbidden) = {
+                i, std::move(found)};
+        }
+        if (!forbidden) return missing;
+        if (!under_declared) under_declared = std::move(forbidden);
         search.advance(declared.open_among(consulted));
     }
-    return true;
-}
-
-// The explanation names only the first wrong step, which can hide a lost message.
-void explain_deliveries(Judgement& judgement, delivery::Timeline const& timeline, GivenHistories const& given,
-                        ProfileOverTime const& profile, Timing timing) {
-    for (std::size_t i = 0; i < given.histories.size(); ++i) {
-        auto const found = check(timeline, profile, given.histories[i], {timing, Level::deliveries});
-        if (found.verdict == delivery::Check::Verdict::permitted) continue;
-        if (judgement.explanation.find(found.reason) == std::string::npos)
-            judgement.explanation +=
-                "; the deliveries are wrong too: " + words_of(found, given.histories[i], given.pointer(i));
-        return;
-    }
+    return under_declared;
 }
 
 Judgement judge_histories(GoldenTimeline const& golden, Response const& response,
@@ -275,9 +278,14 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
         judgement =
             judge_rejected(golden, given, permitted, match.fit, fits, declared, timing, stop, explanation);
     judgement.evidence = fits.evidence();
-    judgement.fails_deliveries = judgement.verdict == Verdict::violates &&
-                                 always_fails_deliveries(golden.timeline, given, declared, timing, stop);
-    if (judgement.fails_deliveries) explain_deliveries(judgement, golden.timeline, given, profile, timing);
+    if (judgement.verdict != Verdict::violates) return judgement;
+    auto const wrong = wrong_delivery(golden.timeline, given, declared, timing, stop);
+    judgement.fails_deliveries = wrong.has_value();
+    // The explanation names only the first wrong step, which can hide a lost message.
+    if (wrong && judgement.explanation.find(wrong->check.reason) == std::string::npos)
+        judgement.explanation +=
+            "; the deliveries are wrong too: " +
+            words_of(wrong->check, given.histories[wrong->history], given.pointer(wrong->history));
     return judgement;
 }
 
@@ -301,10 +309,21 @@ GoldenTimeline under(PartialProfile const& declared, GoldenTimeline golden) {
 ReadingFit reading_fit(delivery::Timeline const& timeline, Response const& response, Timing timing,
                        Stop const& stop) {
     Listed const none;
-    return ReadingFit::explore([&](ProfileOverTime const& profile) {
+    auto const given = GivenHistories::of(response);
+    // Each reading that a check consults doubles its runs, so the two checks are explored one after the
+    // other.
+    auto steps = ReadingFit::explore([&](ProfileOverTime const& profile) {
         return PermittedHistories(timeline, none, profile, timing, stop)
-            .match(GivenHistories::of(response))
+            .match({given.histories, given.level, given.is_whole_set, Checks::steps})
             .fit;
+    });
+    if (given.level == Level::deliveries) return steps;
+    return ReadingFit::explore([&](ProfileOverTime const& profile) {
+        auto const fit = steps.under(profile);
+        if (fit == Fit::wrong) return fit;
+        return std::min(fit, PermittedHistories(timeline, none, profile, timing, stop)
+                                 .match({given.histories, given.level, false, Checks::deliveries})
+                                 .fit);
     });
 }
 

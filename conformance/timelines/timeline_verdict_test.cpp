@@ -132,7 +132,7 @@ TEST_F(ReadingEvidence, ComesWithTheVerdictOnALongContestedHistory) {
 }
 
 // After a wrong step, the message is delivered to a database that has the identifier but not the service.
-TEST(TimelineVerdict, DeliveriesAreWrongOnlyIfNoOpenReadingPermitsThem) {
+TEST(TimelineVerdict, AnOpenReadingCanPermitADelivery) {
     auto json = formats::parse_json(delayed_message).value();
     auto& shop = json["instances"][0]["instance"]["databases"][0];
     shop["routes"] = formats::parse_json(R"([{"name": "Here", "address": "LOCAL"}])").value();
@@ -151,6 +151,30 @@ TEST(TimelineVerdict, DeliveriesAreWrongOnlyIfNoOpenReadingPermitsThem) {
     EXPECT_THAT(declared.explanation, HasSubstr("the deliveries are wrong too: not permitted at /history/1"));
     EXPECT_FALSE(judge(own, OneHistory{expires}, not_found).fails_deliveries);
     EXPECT_TRUE(judge(own, AllHistories{{expires, history}}, not_found).fails_deliveries);
+}
+
+// The route request never ends, so only a timeout makes the message take the new route.
+TEST(TimelineVerdict, OnlyADeclaredAnswerExcusesAMissingDelivery) {
+    auto json = formats::parse_json(delayed_message).value();
+    auto& shop = json["instances"][0]["instance"]["databases"][0];
+    shop["services"].push_back("OrderParts");
+    shop["routes"] = formats::parse_json(R"([{"name": "Dynamic", "address": "LOCAL",
+        "remote_service_name": "SQL/ServiceBroker/BrokerConfiguration"}])")
+                         .value();
+    json["events"].push_back(formats::parse_json(R"({"at": "2026-01-01T00:00:05Z", "event": "route-created",
+        "instance": "here", "database": "Shop",
+        "route": {"name": "Parts", "remote_service_name": "OrderParts", "address": "LOCAL"}})")
+                                 .value());
+    json["events"].push_back({{"at", "2026-01-01T00:10:00Z"}, {"event", "advance"}});
+    formats::GoldenTimeline const own{"", "", "", formats::read_timeline(json).value(), {}, {}, {}, {}};
+
+    auto const open = judge(own, OneHistory{expires});
+    EXPECT_TRUE(open.fails_deliveries);
+    EXPECT_THAT(open.explanation, HasSubstr("the deliveries are wrong too: incomplete"));
+    auto const request_end = bit(delivery::ReadingOverTime::waiting_for_a_request);
+    auto const declared = judge(own, OneHistory{expires}, PartialProfile{request_end, request_end});
+    EXPECT_EQ(declared.verdict, Verdict::violates);
+    EXPECT_FALSE(declared.fails_deliveries);
 }
 
 TEST(TimelineVerdict, NoHistoryIsNoViolation) {

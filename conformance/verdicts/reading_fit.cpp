@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "conformance/verdicts/profile_search.hpp"
 
@@ -57,6 +58,13 @@ ReadingFit ReadingFit::explore(std::function<Fit(delivery::ProfileOverTime const
         return std::find_if(trials.begin(), trials.end(), covers)->fit;
     };
     return {readings_that_matter(trials), look_up};
+}
+
+Fit ReadingFit::under(delivery::ProfileOverTime profile) const {
+    // Detached, because `answers_in` would consult every reading.
+    if (auto* consulted = std::exchange(profile.consulted, nullptr)) *consulted |= met_;
+    return std::lower_bound(fits_.begin(), fits_.end(), std::pair(answers_in(profile) & met_, Fit::wrong))
+        ->second;
 }
 
 std::optional<PartialProfile> ReadingFit::nearest(Fit least, PartialProfile const& declared,

@@ -49,6 +49,8 @@ public:
     /// Finds the readings that matter by watching which ones `fit_under` consults.
     static ReadingFit explore(std::function<Fit(delivery::ProfileOverTime const&)> const& fit_under);
 
+    /// Consults the readings that matter, so that `explore` can build on this fit.
+    [[nodiscard]] Fit under(delivery::ProfileOverTime profile) const;
     /// The fewest changes to `preferred` that agree with `declared` and give at least this fit.
     [[nodiscard]] std::optional<PartialProfile> nearest(Fit least, PartialProfile const& declared,
                                                         Answers preferred) const;

@@ -31,5 +31,21 @@ TEST(ReadingFit, AReadingThatChangesNothingIsNotEvidence) {
     EXPECT_EQ(fit.nearest(Fit::part, {}, 0), (PartialProfile{claim, claim}));
 }
 
+TEST(ReadingFit, ASecondCheckRunsOnlyWhereTheFirstOnePasses) {
+    auto const first = ReadingFit::explore([](ProfileOverTime const& profile) {
+        static_cast<void>(profile.answer(Reading::only_route));
+        return profile.answer(ReadingOverTime::both_claim) == 1 ? Fit::right : Fit::wrong;
+    });
+    int runs = 0;
+    auto const fit = ReadingFit::explore([&](ProfileOverTime const& profile) {
+        if (first.under(profile) == Fit::wrong) return Fit::wrong;
+        ++runs;
+        return profile.answer(Reading::no_match_incoming) == 0 ? Fit::right : Fit::wrong;
+    });
+    auto const claim = bit(ReadingOverTime::both_claim);
+    EXPECT_EQ(fit.evidence(), (Evidence{claim | bit(Reading::no_match_incoming), {claim}}));
+    EXPECT_EQ(runs, 2);
+}
+
 }  // namespace
 }  // namespace ssbroute::conformance

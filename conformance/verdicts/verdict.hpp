@@ -71,8 +71,7 @@ struct Judgement {
     bool some_reading_permits = false;
     /// What a reply to a timeline shows about the readings.
     std::optional<Evidence> evidence = std::nullopt;
-    /// Whether the deliveries of a history that `violates` are wrong, under all readings that the profile
-    /// allows.
+    /// Whether the deliveries of a history that `violates` are wrong too.
     bool fails_deliveries = false;
 };
 

@@ -25,9 +25,14 @@ struct Timing {
     friend bool operator==(Timing const&, Timing const&) = default;
 };
 
+/// At the level `steps`, a history is permitted if it passes the checks of its steps and of its deliveries.
+/// The latter reject a message that is lost, late, repeated, misdirected or out of order.
+enum class Checks : std::uint8_t { both, steps, deliveries };
+
 struct JudgeOptions {
     Timing timing = {};
     Level level = Level::steps;
+    Checks checks = Checks::both;
 };
 
 /// The verdict on a history.

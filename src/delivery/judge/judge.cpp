@@ -1,6 +1,5 @@
 #include "delivery/judge/judge.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include "delivery/judge/delivery_validator.hpp"
@@ -32,8 +31,9 @@ std::optional<judge::Violation> unless_past_limit(judge::Validator const& valida
 
 Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options) {
     auto const context = std::make_shared<judge::Context>(timeline, profile, options.timing);
-    validator_ = options.level == Level::steps ? judge::step_validator(context)
-                                               : judge::delivery_validator(context, options.level);
+    validator_ = options.level == Level::steps && options.checks != Checks::deliveries
+                     ? judge::step_validator(context, options.checks)
+                     : judge::delivery_validator(context, options.level);
 }
 Judge::Judge(Judge const& other)
     : validator_(other.validator_->clone()), place_(other.place_), check_(other.check_) {}
@@ -71,15 +71,6 @@ Check check(Timeline const& timeline, ProfileOverTime const& profile, History co
     for (auto const& step : history)
         if (!judge.accept_step(step)) break;
     return judge.finish();
-}
-
-bool fails_deliveries(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
-                      JudgeOptions options) {
-    auto const validator = judge::delivery_validator(
-        std::make_shared<judge::Context>(timeline, profile, options.timing), options.level);
-    auto const is_wrong = [&](Observation const& step) { return validator->accept(step).has_value(); };
-    bool const fails = std::any_of(history.begin(), history.end(), is_wrong) || validator->finish();
-    return fails && !validator->decisions().is_past_limit();
 }
 
 }  // namespace ssbroute::delivery

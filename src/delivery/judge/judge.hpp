@@ -30,7 +30,7 @@ public:
     /// Validates the next step. Returns false once the history is known to be wrong.
     bool accept_step(Observation const& step);
     [[nodiscard]] Check finish();
-    /// Finishes the history. Returns nothing unless it is permitted.
+    /// Finishes the history. Returns nothing unless it is permitted. Needs the checks of deliveries.
     [[nodiscard]] std::optional<Coverage> coverage();
     /// The effort so far, in the units of `Chronology::work`.
     [[nodiscard]] std::size_t work() const;
@@ -43,10 +43,5 @@ private:
 
 Check check(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
             JudgeOptions options = {});
-
-/// Whether a message is certainly lost, late, repeated, misdirected or out of order, whatever else is wrong
-/// with the history. `check` rejects such a history too, but may stop at an earlier wrong step.
-bool fails_deliveries(Timeline const& timeline, ProfileOverTime const& profile, History const& history,
-                      JudgeOptions options = {});
 
 }  // namespace ssbroute::delivery

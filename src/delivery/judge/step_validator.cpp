@@ -20,11 +20,12 @@ namespace {
 
 class StepValidator final : public Validator {
 public:
-    explicit StepValidator(std::shared_ptr<Context> const& context)
-        : state_(context), deliveries_(delivery_validator(context, Level::steps)) {}
+    StepValidator(std::shared_ptr<Context> const& context, Checks checks)
+        : state_(context), checks_(checks), deliveries_(delivery_validator(context, Level::steps)) {}
     StepValidator(StepValidator const& other)
         : Validator(other),
           state_(other.state_),
+          checks_(other.checks_),
           deliveries_(other.deliveries_->clone()),
           times_(other.times_),
           rejected_replies_(other.rejected_replies_),
@@ -43,7 +44,7 @@ public:
         if (auto violation = times_.accept(chronology, *key, *instance, step.at)) return violation;
         if (auto violation = check_step(*key, *instance, step))
             return unless_guessed(*key, *violation, &step);
-        return deliveries_->accept(step);
+        return checks_ == Checks::both ? deliveries_->accept(step) : std::nullopt;
     }
 
     std::optional<Violation> finish() override {
@@ -61,7 +62,7 @@ public:
             if (auto violation = missing_expiry(state_, message)) return unless_guessed(key, *violation);
         }
         if (auto violation = state_.forwarders.missing_forward()) return violation;
-        return deliveries_->finish();
+        return checks_ == Checks::both ? deliveries_->finish() : std::nullopt;
     }
 
     [[nodiscard]] Decisions const& decisions() const override { return state_.decisions; }
@@ -249,6 +250,7 @@ private:
     }
 
     HistoryState state_;
+    Checks checks_;
     std::unique_ptr<Validator> deliveries_;
     StepTimes times_;
     std::set<MessageKey> rejected_replies_;
@@ -258,8 +260,8 @@ private:
 
 }  // namespace
 
-std::unique_ptr<Validator> step_validator(std::shared_ptr<Context> const& context) {
-    return std::make_unique<StepValidator>(context);
+std::unique_ptr<Validator> step_validator(std::shared_ptr<Context> const& context, Checks checks) {
+    return std::make_unique<StepValidator>(context, checks);
 }
 
 }  // namespace ssbroute::delivery::judge

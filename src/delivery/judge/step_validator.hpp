@@ -3,10 +3,11 @@
 
 #include <memory>
 
+#include "delivery/judge/check.hpp"
 #include "delivery/judge/validator.hpp"
 
 namespace ssbroute::delivery::judge {
 
-std::unique_ptr<Validator> step_validator(std::shared_ptr<Context> const& context);
+std::unique_ptr<Validator> step_validator(std::shared_ptr<Context> const& context, Checks checks);
 
 }  // namespace ssbroute::delivery::judge

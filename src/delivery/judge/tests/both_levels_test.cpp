@@ -13,7 +13,9 @@ public:
     BothLevelsTest() { parts.parameters.resend_after = {60}; }
 
     [[nodiscard]] bool loses_a_message(History const& history, Level level = Level::steps) const {
-        return fails_deliveries(Timeline::create(parts).value(), profile, history, {timing, level});
+        return delivery::check(Timeline::create(parts).value(), profile, history,
+                               {timing, level, delivery::Checks::deliveries})
+                   .verdict != Check::Verdict::permitted;
     }
 
     static Observation to_hub(Seconds when) { return step(when, "shop", "m", Kind::send, "hub"); }

@@ -137,7 +137,9 @@ TEST_F(SendWindowTest, ALocalDeliveryNeedsAReturnPathThatNeverFailed) {
 TEST_F(SendWindowTest, AtTheLevelStepsTheQuietPeriodFollowsTheWait) {
     auto const loses_a_message_by = [&](Seconds last, History const& more) {
         send_burst({end(last)});
-        return fails_deliveries(Timeline::create(parts).value(), profile, joined({first(16), more}));
+        return delivery::check(Timeline::create(parts).value(), profile, joined({first(16), more}),
+                               {.checks = delivery::Checks::deliveries})
+                   .verdict != Check::Verdict::permitted;
     };
     parts.parameters.resend_after = {60};
     History const attempt = {step(200, "shop", name(17), Kind::send, "store")};
