@@ -97,9 +97,13 @@ private:
             !std::all_of(arrivals.begin(), arrivals.end(),
                          [](CandidateStep const& one) { return one.step.kind == ObservationKind::pin; }))
             return;
+        // A copy in transit may have been held without a step.
+        bool const may_be_elsewhere = std::any_of(
+            message_.copies.begin(), message_.copies.end(),
+            [](Copies const& one) { return one.part == Part::message && !one.origin && !one.is_empty(); });
         state_.conversation(message_).due_pin =
             DuePin{instance_, step_for(state_, other, instance_, arrivals.front().step),
-                   message_.receipts.size() > 1};
+                   message_.receipts.size() > 1 || may_be_elsewhere};
     }
 
     HistoryState& state_;

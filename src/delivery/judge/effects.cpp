@@ -70,10 +70,13 @@ bool may_be_carried(HistoryState& state, MessageRecord const& message, Incarnati
 
 // A resend within one instance needs no step at all, and its acknowledgement can outlast the sender's copy.
 bool may_answer_local_resend(HistoryState const& state, MessageRecord const& message, Receipt const& receipt,
-                             UtcTime at) {
+                             InstanceNumber instance, UtcTime at) {
     auto const& parameters = state.parameters();
+    auto const has_sender = [&](InstanceNumber host) {
+        return state.may_be_at(message.sender.database, host, at);
+    };
     return parameters.acknowledgements == Acknowledgements::at_once && !parameters.resend_after.empty() &&
-           !receipt.is_stray && state.may_be_at(message.sender.database, receipt.at, at) &&
+           !receipt.is_stray && (has_sender(receipt.at) || has_sender(instance)) &&
            at.after_seconds(-grace) <= message.acknowledged_at;
 }
 
@@ -580,7 +583,7 @@ void record_spare_acknowledgements(HistoryState& state, MessageRecord& message, 
                                    UtcTime at) {
     for (auto const& receipt : message.receipts)
         if ((may_be_carried(state, message, receipt.database, at) ||
-             may_answer_local_resend(state, message, receipt, at)) &&
+             may_answer_local_resend(state, message, receipt, instance, at)) &&
             state.may_be_at(receipt.database.database, instance, at))
             create_spare(state, message, receipt, state.chronology.views(at, 0), state.chronology.latest(at));
 }

@@ -194,7 +194,7 @@ struct Target {
 struct DuePin {
     InstanceNumber at = 0;
     Observation step;
-    /// The covered message has reached several targets, so another one may pin instead.
+    /// The covered message may have reached several targets, so another one may pin instead.
     bool is_ambiguous = false;
 };
 

@@ -40,6 +40,10 @@ public:
         for (auto const at :
              retry_times(time_, std::max(copies_.last_seen, now_.after_seconds(-grace)), now_))
             if (candidates.empty()) candidates = arrivals_at(at);
+        // A message that was taken to wait for the send window may instead have been held at once.
+        if (candidates.empty() && copies_.is_senders() && copies_.last_arrival &&
+            time_.earliest(*copies_.last_arrival) <= state_.earlier_acknowledged_at(message_, send_window))
+            candidates = arrivals_at(*copies_.last_arrival);
         return candidates;
     }
 

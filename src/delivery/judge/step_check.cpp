@@ -195,11 +195,18 @@ private:
     bool accept_after(Omission omission) {
         if (omission == Omission::none) return accept();
         Transaction transaction(state_, message_);
-        assume(omission);
         bool const is_covered = omission == Omission::covering_step || omission == Omission::covered_arrival;
-        if (is_covered ? !accept_as_covered(state_, message_, instance_, step_.at) : !accept()) return false;
-        transaction.commit();
-        return true;
+        // Each round assumes one more arrival, because earlier copies may have reached other databases.
+        std::size_t rounds = 1;
+        if (omission == Omission::covered_arrival)
+            for (auto const& copies : message_.copies) rounds = std::max(rounds, copies.count_fresh());
+        for (; rounds > 0; --rounds) {
+            assume(omission);
+            if (is_covered ? !accept_as_covered(state_, message_, instance_, step_.at) : !accept()) continue;
+            transaction.commit();
+            return true;
+        }
+        return false;
     }
 
     void assume_retries(Sends sends) {
@@ -261,7 +268,13 @@ private:
             pin && pin->at == instance_ && time_.latest(pin->step.at) < step_.at)
             if (auto violation = missing_pin(state_, message_)) return violation;
         if (auto violation = check_all(true)) return violation;
-        if (step_.part == Part::acknowledgement) record_acknowledge_events(state_, message_, step_.at);
+        // Elsewhere, the arrival that an `acknowledge` event concerns may not have been inferred yet.
+        auto const is_received_here = [&](Receipt const& one) {
+            return state_.may_be_at(one.database.database, instance_, step_.at);
+        };
+        if (step_.part == Part::acknowledgement &&
+            std::any_of(message_.receipts.begin(), message_.receipts.end(), is_received_here))
+            record_acknowledge_events(state_, message_, step_.at);
         return check_all(false);
     }
 

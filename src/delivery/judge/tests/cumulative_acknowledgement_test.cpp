@@ -249,6 +249,57 @@ TEST_F(ValidatorTest, RequiresThePinOfATargetThatCanHaveCoveredTheMessage) {
               "permitted");
 }
 
+TEST_F(ValidatorTest, AcceptsThePinOfATargetThatHeldTheCoveredMessageWithoutAStep) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {send(0, "m"), send(2, "n"), alter_route(4, route_to("depot")), send(8, "o"),
+                                 acknowledge(10, "m"), acknowledge(10, "o")});
+    add_depot();
+    auto const pinned_to_depot = [&](History const& resend) {
+        return verdict(joined(
+            {direct(0),
+             direct(2, "n"),
+             resend,
+             {step(8, "shop", "o", Kind::send, "depot"), answer(10, "store", Kind::send, "shop"),
+              answer(10, "depot", Kind::send, "shop", "o"), answer(10, "shop", Kind::acknowledge, {}, "n"),
+              answer(10, "shop", Kind::pin, guid_2, "o"), answer(10, "shop", Kind::refuse, guid_1)}}));
+    };
+    EXPECT_EQ(pinned_to_depot({}), "missing ACK-1");
+    EXPECT_EQ(pinned_to_depot({step(6, "shop", "n", Kind::send, "depot")}), "permitted");
+}
+
+// The event concerns the depot, which held n first and without a step.
+TEST_F(ValidatorTest, CoveringAMessageLeavesItsAcknowledgeEventToTheFirstRecipient) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")},
+           {send(0, "m"), alter_route(2, route_to("depot")), send(4, "n"), alter_route(6, route_to("store")),
+            acknowledge(12), acknowledge(15, "n"), end(40)});
+    add_depot();
+    EXPECT_EQ(verdict(joined({direct(0),
+                              {step(4, "shop", "n", Kind::send, "depot")},
+                              direct(10, "n"),
+                              pinning(30),
+                              {answer(30, "shop", Kind::acknowledge, {}, "n"),
+                               answer(35, "depot", Kind::send, "shop", "n"),
+                               answer(35, "shop", Kind::refuse, guid_2, "n")}})),
+              "permitted");
+}
+
+// The store holds n before and after it is restored, and logs neither.
+TEST_F(ValidatorTest, CoversAMessageWhoseSecondUnloggedCopyReachedTheDatabase) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {cut(0), send(0, "m"), repair(5), send(10, "n"), restore(15), send(20, "o"),
+                                 acknowledge(30, "o")});
+    auto const covered_after = [&](History const& resend) {
+        return verdict(joined(
+            {{step(0, "shop", "m", Kind::unreachable, "store"), step(10, "shop", "n", Kind::send, "store")},
+             resend,
+             {step(20, "shop", "o", Kind::send, "store"), answer(30, "store", Kind::send, "shop", "o"),
+              answer(30, "shop", Kind::pin, guid_2, "o"), answer(30, "shop", Kind::acknowledge, {}, "n")}}));
+    };
+    EXPECT_EQ(covered_after({}), "5 ACK-1");
+    EXPECT_EQ(covered_after({step(20, "shop", "n", Kind::send, "store")}), "permitted");
+}
+
 // The second acknowledgement of m needs no step at the shop, and can cover n.
 TEST_F(ValidatorTest, RequiresACoveredMessagesStepOnlyIfTheAcknowledgementCannotBeLost) {
     set_up({route_to("store")},

@@ -58,6 +58,19 @@ TEST_F(ValidatorTest, AcceptsALateAcknowledgementOfAnUnloggedLocalResend) {
     EXPECT_EQ(repeated_at(110), "2 ACK-1");
 }
 
+TEST_F(ValidatorTest, AcceptsThatAcknowledgementAfterBothDatabasesHaveMoved) {
+    set_up_local({route("Local")}, {send(0, "m"), event(5, DatabaseMoved{{at_shop, "Shop"}, 1}),
+                                    event(5, DatabaseMoved{{at_shop, "Parts"}, 1}), end(300)});
+    parts.parameters = {};
+    parts.instances.push_back(instance("away", {}));
+    auto const repeated_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"), answer(20, "away", Kind::pin, guid_1),
+                        answer(when, "away", Kind::acknowledge)});
+    };
+    EXPECT_EQ(repeated_at(110), "permitted");
+    EXPECT_EQ(repeated_at(112), "2 ACK-1");
+}
+
 TEST_F(ValidatorTest, JudgesAnUnloggedLocalHoldByTheIdentifierAtItsTime) {
     auto const with_second_message = [&](Seconds sent_at, History const& first_attempt) {
         set_up({}, {send(0, "m"), send(sent_at, "n"), down(40, at_store)});

@@ -79,6 +79,25 @@ TEST_F(SendWindowTest, AMessageDoesNotWaitIfTheWindowWasAlreadyOpen) {
     EXPECT_EQ(sent_at(12), "missing SEND-1");
 }
 
+// The route is local only while n is sent, so the target can have n only from an unlogged first attempt.
+TEST_F(SendWindowTest, AMessageThatMayWaitMayInsteadBeHeldWithoutAStep) {
+    auto const remote = route("Out").at(address_of("nowhere"));
+    auto const acknowledged_with = [&](Route const& meanwhile) {
+        set_up_local({remote},
+                     {event(0, SendMessage{.message = "m", .count = 16}), alter_route(10, meanwhile),
+                      send(10, "n"), alter_route(12, remote), acknowledge(30, "n")});
+        History history;
+        for (int number = 1; number <= 16; ++number)
+            history.push_back(step(0, "shop", name(number), Kind::unreachable, "nowhere"));
+        parts.parameters.resend_after = {60};
+        return verdict(joined({history,
+                               {step(20, "shop", "n", Kind::unreachable, "nowhere"),
+                                answer(30, "shop", Kind::pin, guid_1, "n")}}));
+    };
+    EXPECT_EQ(acknowledged_with(route("Out")), "permitted");
+    EXPECT_EQ(acknowledged_with(remote), "17 ACK-1");
+}
+
 TEST_F(SendWindowTest, RepliesThatDidNothingTakeNoPlace) {
     set_up({route_to("store")},
            {event(0, SendMessage{.message = "early", .sent_by = SentBy::target, .count = 20}), send(10, "m"),
