@@ -56,7 +56,7 @@ class Process {
 public:
     using Clock = std::chrono::steady_clock;
 
-    static constexpr std::size_t longest_line = std::size_t{16} << 20U;
+    static constexpr std::size_t longest_line = std::size_t{64} << 20U;
     static constexpr std::size_t longest_tail = std::size_t{4} << 10U;
 
     /// An Error if the system has no more processes or pipes.

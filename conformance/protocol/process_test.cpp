@@ -107,7 +107,7 @@ TEST_F(ProcessTest, WritingToOneThatReadsNoMoreIsNoHarm) {
 }
 
 TEST_F(ProcessTest, WaitsForASlowExitAndKeepsOnlyTheStartOfTheOutput) {
-    auto process = Process::start("cat; sleep 0.3; head -c 20000000 /dev/zero; exit 7").value();
+    auto process = Process::start("cat; sleep 0.3; head -c 70000000 /dev/zero; exit 7").value();
     auto const ended = process.end(patient, stop);
     EXPECT_EQ(ended.description, "ended with status 7");
     EXPECT_EQ(ended.unread_output.size(), Process::longest_line);

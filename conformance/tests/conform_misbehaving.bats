@@ -129,7 +129,7 @@ tells() { [[ $stderr == *"$1"* ]] || { echo "not told: $1"; return 1; }; }
     # A sanitizer reserves more than that for itself.
     if [ "${SANITIZE:-none}" = none ]; then ulimit -v 1000000; fi
     judged 1 "$misbehaving gigabyte 18"
-    shows 'wrote more than 16 MiB on one line'
+    shows 'wrote more than 64 MiB on one line'
 }
 
 @test "much standard error does no harm, and its end is kept" {
