@@ -193,7 +193,6 @@ private:
         if (!copies_.fresh.empty() && shares_failed_query(arrival)) {
             copies_.start_waiting(arrival);
             copies_.may_be_held = copies_.part == Part::message;
-            if (copies_.may_be_held && !copies_.origin) state_.forwarders.record_wait(copies_.at, arrival);
             if (copies_.may_be_held && !may_be_lost) copies_.retry = {Retry::After::mirror_failure, arrival};
             return std::nullopt;
         }

@@ -91,6 +91,17 @@ TEST_F(BothLevelsTest, OnlyAnErrorThatArrivedExcusesALoss) {
     EXPECT_TRUE(loses_a_message({}));
 }
 
+TEST_F(BothLevelsTest, AnErrorDoesNotExcuseALossOnAPathThatHasAlreadyFailed) {
+    set_up({route_to("store")}, {send(0, "m"), cut(500), end(900)});
+    auto const loses_despite_error_at = [&](Seconds when) {
+        auto error = answer(when, "shop", Kind::error);
+        error.part = Part::error;
+        return loses_a_message({error});
+    };
+    EXPECT_FALSE(loses_despite_error_at(499));
+    EXPECT_TRUE(loses_despite_error_at(500));
+}
+
 TEST_F(BothLevelsTest, TellsAWrongStepFromALostMessage) {
     parts.parameters.resend_after = {};
     set_up({route_to("store")}, {send(0, "m"), end(300)});

@@ -30,6 +30,7 @@ TEST_F(ValidatorTest, DiscardsAMessageAfterItsLifetime) {
 }
 
 TEST_F(ValidatorTest, RejectsAnArrivalAfterTheLifetimeAndTheTolerance) {
+    checks = Checks::steps;
     set_up({route_to("store")}, {send(0, "m"), send(10, "n"), send(10, "o")});
     parts.conversations[0].lifetime = 10;
     auto const arrives = [&](Seconds when, std::string const& message, Kind kind) {

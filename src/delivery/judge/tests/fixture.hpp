@@ -159,7 +159,7 @@ public:
         return place + " " + std::string(found.rules.at(0));
     }
     [[nodiscard]] Check judged(History const& history, Level level = Level::steps) const {
-        return check(Timeline::create(parts).value(), profile, history, {timing, level});
+        return check(Timeline::create(parts).value(), profile, history, {timing, level, checks});
     }
     // The steps that the report suggests, each with its rules over time: "deliver ORDER-1".
     [[nodiscard]] std::vector<std::string> suggestions(History const& history) const {
@@ -182,6 +182,8 @@ public:
                         {{"c", {at_shop, "Shop"}, ServiceName("Orders"), ServiceName("OrderParts")}}};
     ProfileOverTime profile;
     Timing timing;
+    // A test selects one check if the other would reject its histories too.
+    Checks checks = Checks::both;
 };
 
 }  // namespace ssbroute::validator_test

@@ -50,6 +50,7 @@ TEST_F(HoldingTargetTest, SendsAllMessagesOfAnEventOrNone) {
 }
 
 TEST_F(HoldingTargetTest, KeepsTheOrderOfTheRepliesThatItSends) {
+    checks = Checks::steps;
     continue_with({send_reply(20, "r"), send_reply(20, "s")});
     EXPECT_EQ(verdict(joined({held, reply(20, "s")})), "permitted");
     EXPECT_EQ(verdict(joined({held, reply(20, "s"), reply(20, "r")})), "6 ORDER-1");

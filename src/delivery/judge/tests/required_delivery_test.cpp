@@ -43,6 +43,7 @@ TEST_F(ValidatorTest, DeliveriesDoNotExcuseALossWithALaterChange) {
     set_up({route_to("store")},
            {send(0, "m"), alter_route(500, route_to("hub")), cut(800, at_hub), end(900)});
     EXPECT_THAT(judged({}, Level::deliveries).instead, ElementsAre(delivery(150)));
+    EXPECT_THAT(judged({}, Level::deliveries).reason, StartsWith("the path worked,"));
     set_up({route_to("hub")}, {send(0, "m"), cut(800, at_hub), end(900)});
     EXPECT_EQ(deliveries({}), "permitted");
 }
@@ -243,6 +244,45 @@ TEST_F(TwoTargetsTest, NeedsEveryTargetToHaveAnIdentifier) {
     EXPECT_EQ(without_second_delivery(), "permitted");
     parts.events.insert(parts.events.begin(), event(0, IdentifierChanged{depot, BrokerIdentifier(guid_2)}));
     EXPECT_EQ(without_second_delivery(), "missing ACK-1");
+}
+
+// Acknowledgements need an event, so nothing has to pin the conversation.
+TEST_F(ValidatorTest, DeliveriesCountASecondTargetOnlyWhileThePathWorks) {
+    parts.parameters.resend_after = {60};
+    auto const with_second_target_at = [&](Seconds when) {
+        set_up(
+            {route_to("store", guid_1)},
+            {send(0, "m"), send(0, "n"), create_route(when, route_to("depot", guid_2)), cut(500), end(900)});
+        add_depot();
+        return deliveries({delivery(0)});
+    };
+    EXPECT_EQ(with_second_target_at(499), "permitted");
+    EXPECT_EQ(with_second_target_at(500), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, DeliveriesDoNotRequireAReplyOnceASecondTargetIsReachable) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store", guid_1)}, {send(0, "m"), send_reply(5, "r"), end(900)});
+    add_depot();
+    EXPECT_EQ(deliveries({delivery(0)}), "missing ACK-1");
+    parts.events.insert(parts.events.end() - 1, create_route(10, route_to("depot", guid_2)));
+    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
+}
+
+// The sender need not resend a message that the local target holds, so a pin to the store can strand it.
+TEST_F(ValidatorTest, DeliveriesDoNotRequireAMessageThatALocalSecondTargetMayHold) {
+    parts.parameters = {};
+    set_up({route_to("store", guid_1), route_to("depot", guid_2)}, {send(0, "m"), send(0, "n"), end(900)});
+    add_depot();
+    EXPECT_EQ(deliveries({delivery(0)}), "missing ACK-1");
+    parts.instances[at_hub] = instance("depot", {});
+    parts.instances[at_shop] = instance(
+        "shop", {database("Shop")
+                     .identified_by(guid_3)
+                     .offering({"Orders"})
+                     .routing_by({route_to("store", guid_1), route("Here").to("OrderParts").with(guid_2)}),
+                 target(guid_2).routing_by({route("Local")})});
+    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
 }
 
 }  // namespace

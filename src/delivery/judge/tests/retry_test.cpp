@@ -186,6 +186,7 @@ TEST_F(ValidatorTest, AllowsTheLongestWaitIfTheFirstAttemptMetAnOutage) {
 }
 
 TEST_F(ValidatorTest, APinDoesNotPostponeTheRetryOfAReply) {
+    checks = Checks::steps;
     set_up({route_to("store")},
            {send(0, "m"), cut(5), send_reply(10, "r"), repair(20), acknowledge(150), end(200)});
     auto const history =

@@ -45,6 +45,7 @@ TEST_F(SendWindowTest, OnlyMessagesAfterThe16thMayWait) {
     EXPECT_EQ(verdict(first(16)), "permitted");
     EXPECT_EQ(verdict(first(15)), "missing SEND-1");
     EXPECT_THAT(judged(first(15)).reason, HasSubstr("that bound is ours"));
+    EXPECT_THAT(judged(first(1)).reason, HasSubstr("that bound is ours"));
     EXPECT_THAT(judged(first(0)).reason, Not(HasSubstr("window")));
 }
 
@@ -118,6 +119,7 @@ TEST_F(SendWindowTest, DeliveriesAfterThe16thNeedAcknowledgements) {
     send_burst({end(900)});
     EXPECT_EQ(deliveries(first(16)), "permitted");
     EXPECT_THAT(judged(first(15), Level::deliveries).reason, HasSubstr("that bound is ours"));
+    EXPECT_THAT(judged(first(0), Level::deliveries).reason, Not(HasSubstr("window")));
 
     acknowledge_automatically();
     EXPECT_EQ(deliveries(first(16)), "missing ACK-1");
@@ -138,7 +140,17 @@ TEST_F(SendWindowTest, DeliveriesAfterThe16thGetTwiceTheQuietPeriod) {
     EXPECT_EQ(until({end(300)}), "missing ACK-1");
     EXPECT_EQ(until({no_return_route(302), end(900)}), "permitted");
     EXPECT_EQ(until({no_return_route(303), end(900)}), "missing ACK-1");
+    EXPECT_THAT(judged(first(16), Level::deliveries).reason, Not(HasSubstr("window")));
     EXPECT_EQ(until({down(800, at_store), end(900)}), "missing ACK-1");
+}
+
+TEST_F(SendWindowTest, ASingleTargetNeedsNoIdentifierToOpenTheWindow) {
+    acknowledge_automatically();
+    send_burst({end(900)});
+    parts.instances[at_store] =
+        instance("store", {database("Parts").offering({"OrderParts"}).routing_by({return_route()})});
+    parts.instances.pop_back();
+    EXPECT_EQ(deliveries(first(16)), "missing ACK-1");
 }
 
 TEST_F(SendWindowTest, ALocalDeliveryNeedsAReturnPathThatNeverFailed) {
@@ -154,16 +166,18 @@ TEST_F(SendWindowTest, ALocalDeliveryNeedsAReturnPathThatNeverFailed) {
 }
 
 TEST_F(SendWindowTest, AtTheLevelStepsTheQuietPeriodFollowsTheWait) {
+    checks = Checks::deliveries;
     auto const loses_a_message_by = [&](Seconds last, History const& more) {
         send_burst({end(last)});
-        return delivery::check(Timeline::create(parts).value(), profile, joined({first(16), more}),
-                               {.checks = delivery::Checks::deliveries})
-                   .verdict != Check::Verdict::permitted;
+        return verdict(joined({first(16), more})) != "permitted";
     };
     parts.parameters.resend_after = {60};
     History const attempt = {step(200, "shop", name(17), Kind::send, "store")};
     EXPECT_FALSE(loses_a_message_by(349, attempt));
     EXPECT_TRUE(loses_a_message_by(350, attempt));
+    // An attempt within the tolerance has not waited.
+    EXPECT_TRUE(loses_a_message_by(150, {step(1, "shop", name(17), Kind::send, "store")}));
+    EXPECT_FALSE(loses_a_message_by(150, {step(2, "shop", name(17), Kind::send, "store")}));
 
     acknowledge_automatically();
     for (auto const& restart : {answer(200, "shop", Kind::acknowledge, {}, name(1)),
