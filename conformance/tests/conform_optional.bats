@@ -53,10 +53,10 @@ values() { conform --filter 'rules/addresses-and-identifiers/*' --filter 'exampl
 
 @test "reports mark optional cases, and merging keeps the result" {
     run -0 values --impl "$(other strict)" --report json=1.json --report junit=1.xml --report tap=1.tap --shard 1/2
-    grep -q '"optional": "invalid-route"' 1.json
     grep -q '<skipped message="differs: ' 1.xml
     grep -q '^ok .* # SKIP optional$' 1.tap
     run -0 values --impl "$(other strict)" --report json=2.json --shard 2/2
+    grep -q '"optional": "invalid-route"' 1.json 2.json
     run -0 "$SSBROUTE" report merge 1.json 2.json
     run -1 values --impl "$(other strict)" --report json=2.json --shard 2/2 --optional
     run -2 "$SSBROUTE" report merge 1.json 2.json

@@ -222,7 +222,7 @@ explorerTest('pasted rows fill the grid while a cell is edited, and despite an u
 explorerTest('every wrong cell is marked', async ({ page, cell, paste }) => {
     await cell(sales, 2, 'name').click();
     const guid = '5fb8d92b-ed69-4c80-afbb-2aa6a7d3cb2d';
-    await paste(`Twin\tA\t${guid}\tsoon\tnowhere\tnor here\nTwin\tB\tNULL\tlater\tTCP://b:4022\tNULL\nThird\tC\tNULL\tNULL\tTCP://c\tNULL`);
+    await paste(`Twin\tA\t${guid}\tsoon\tnowhere\tnor here\nTwin\tB\tNULL\tlater\tTCP://b:4022\tNULL\nThird\tC\tNULL\tNULL\tTCP://c,4022\tNULL`);
     const wrong = [[2, 'lifetime'], [2, 'address'], [2, 'mirror_address'], [3, 'name'], [3, 'lifetime'], [4, 'address']];
     for (const [row, column] of wrong) await cell(sales, row, column).and(page.locator('[aria-invalid]')).waitFor();
     assert.equal(await page.locator('.cell[aria-invalid]').count(), wrong.length);
