@@ -253,8 +253,8 @@ std::optional<WrongDelivery> wrong_delivery(delivery::Timeline const& timeline, 
             auto found =
                 check(timeline, profile, given.histories[i], {timing, given.level, Checks::deliveries});
             if (found.verdict == delivery::Check::Verdict::permitted || found.is_undecided) continue;
-            (found.verdict == delivery::Check::Verdict::incomplete ? missing : forbidden) = {
-                i, std::move(found)};
+            auto& wrong = found.verdict == delivery::Check::Verdict::incomplete ? missing : forbidden;
+            wrong = WrongDelivery{i, std::move(found)};
         }
         if (!forbidden) return missing;
         if (!under_declared) under_declared = std::move(forbidden);

@@ -27,14 +27,18 @@ std::optional<judge::Violation> unless_past_limit(judge::Validator const& valida
         .rules = {}, .reason = "cannot tell, because " + too_many_ways_text(), .is_undecided = true};
 }
 
+std::unique_ptr<judge::Validator> validator_for(Timeline const& timeline, ProfileOverTime const& profile,
+                                                JudgeOptions options) {
+    auto const context = std::make_shared<judge::Context>(timeline, profile, options.timing);
+    return options.level == Level::steps && options.checks != Checks::deliveries
+               ? judge::step_validator(context, options.checks)
+               : judge::delivery_validator(context, options.level);
+}
+
 }  // namespace
 
-Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options) {
-    auto const context = std::make_shared<judge::Context>(timeline, profile, options.timing);
-    validator_ = options.level == Level::steps && options.checks != Checks::deliveries
-                     ? judge::step_validator(context, options.checks)
-                     : judge::delivery_validator(context, options.level);
-}
+Judge::Judge(Timeline const& timeline, ProfileOverTime const& profile, JudgeOptions options)
+    : validator_(validator_for(timeline, profile, options)) {}
 Judge::Judge(Judge const& other)
     : validator_(other.validator_->clone()), place_(other.place_), check_(other.check_) {}
 Judge::~Judge() = default;
