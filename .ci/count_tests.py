@@ -8,6 +8,7 @@ import os
 import re
 import sys
 from collections import Counter
+from pathlib import Path
 from typing import Any
 from xml.etree import ElementTree
 
@@ -49,7 +50,9 @@ def unexpected_skips(test: dict[str, Any]) -> list[str]:
 
 def count(base: str) -> Counter[str]:
     counts: Counter[str] = Counter()
-    for case in ElementTree.parse(f"{base}.junit.xml").iter("testcase"):
+    # Meson copies a test's color codes into the file, although XML forbids them.
+    junit = Path(f"{base}.junit.xml").read_bytes().replace(b"\x1b", b"")
+    for case in ElementTree.fromstring(junit).iter("testcase"):
         if case.find("failure") is None and case.find("error") is None:
             counts["passed" if case.find("skipped") is None else "skipped"] += 1
     with open(f"{base}.json", encoding="utf-8") as log:
