@@ -145,6 +145,8 @@ explorerTest('all invalid fields have their messages at once', async ({ page, se
 });
 
 explorerTest('a link to an unknown case says so', async ({ page, permitted }) => {
+    // The explorer writes its fragment asynchronously, which could overwrite the link.
+    await page.waitForURL(/#./u);
     const address = page.url().split('#')[0];
     await page.goto(`${address}#case=errata/none`);
     await page.getByText('There is no case named “errata/none”. Nothing was changed.').waitFor();
