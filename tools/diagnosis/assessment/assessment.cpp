@@ -101,14 +101,14 @@ RoundTrip follow(Estate const& estate, Conversation const& conversation, Limits 
     auto trip = round_trip(estate, conversation, limits);
     for (auto& walk : trip.walks)
         for (auto& hop : walk.hops) {
-            auto const& server = estate.server(hop.server);
             auto const& service = walk.message.to_service_name;
             if (hop.ending == Ending::not_routed &&
                 estate.index().servers_without_services.contains(hop.server) &&
                 !reports_missing_service(conversation) &&
                 cause_of({estate, conversation, trip, walk, hop}).kind == Kind::service_missing)
-                hop.leave_undecided(service_gap_or(
-                    server, service, doubt_about(DoubtReason::no_service_given, {service.text()})));
+                hop.leave_undecided(
+                    service_gap_or(estate, hop.server, service,
+                                   doubt_about(DoubtReason::no_service_given, {service.text()})));
         }
     return trip;
 }

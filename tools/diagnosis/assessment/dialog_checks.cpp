@@ -309,7 +309,7 @@ private:
                 fmt::format("The input does not define the sending service '{}', but database {} has '{}'.",
                             service.text(), sender.database, *likely),
                 usual_remedy);
-        auto const* procedure = is_missing ? uncalled_procedure(server, service) : nullptr;
+        auto const* procedure = is_missing ? uncalled_procedure(estate_, sender.server, service) : nullptr;
         if (is_missing)
             add(Kind::sending_service_missing, conversation_.place,
                 fmt::format("Database {} has no service '{}', so BEGIN DIALOG fails.", sender.database,

@@ -207,7 +207,9 @@ bool has_no_given_service(Server const& server) {
 void index_gaps(Estate const& estate, ServerId id, EstateIndex& index) {
     if (has_no_given_service(estate.server(id))) index.servers_without_services.insert(id);
     for (auto const& [name, facts] : estate.server(id).background.facts.databases) {
-        if (!facts.doubts.of(Object::service).empty() || facts.broker.doubt() != nullptr)
+        if (!facts.doubts.of(Object::service).empty() || facts.broker.doubt() != nullptr ||
+            !facts.doubts.of(Object::service, DoubtReason::service_dropped).empty() ||
+            !facts.doubts.of(Object::service, DoubtReason::procedure_not_called).empty())
             index.doubted_databases[id].push_back(name);
         if (is_known_to_be(facts.is_offline, true)) index.offline_databases[id].push_back(name);
         if (facts.role || facts.is_unreadable) index.replicas_and_unread_databases[id].push_back(name);

@@ -107,7 +107,7 @@ MaybeDoubt service_gap(Estate const& estate, Walk const& walk, Hop const& hop,
         for (auto const& [site, service] : estate.index().assumed_services)
             if (site.server == hop.server && service == addressee.service && !walk.is_return())
                 return service_gap_or(
-                    server, service,
+                    estate, hop.server, service,
                     doubt_about(DoubtReason::service_only_sends, {site.database, service.text()}));
     // A route chose this server, so its own databases come before a namesake elsewhere.
     if (hop.previous || hop.decision.looped) {
@@ -120,7 +120,7 @@ MaybeDoubt service_gap(Estate const& estate, Walk const& walk, Hop const& hop,
     if (!destinations.sites.empty()) return std::nullopt;
     if (auto gap = inaccessible_database(estate, addressee, hop.server)) return gap;
     if (hop.previous && lacks_service_list(server))
-        return service_gap_or(server, addressee.service,
+        return service_gap_or(estate, hop.server, addressee.service,
                               doubt_about(DoubtReason::services_not_given, {addressee.service.text()}));
     return std::nullopt;
 }
@@ -153,8 +153,8 @@ MaybeDoubt export_gap(Server const& server, std::string const& database) {
     return std::nullopt;
 }
 
-Doubt service_gap_or(Server const& server, ServiceName const& service, Doubt otherwise) {
-    auto const* procedure = uncalled_procedure(server, service);
+Doubt service_gap_or(Estate const& estate, ServerId id, ServiceName const& service, Doubt otherwise) {
+    auto const* procedure = uncalled_procedure(estate, id, service);
     return procedure != nullptr
                ? Doubt{procedure->place, service.text(), DoubtReason::service_only_in_procedure}
                : std::move(otherwise);
@@ -184,27 +184,30 @@ MaybeDoubt removal_behind(Estate const& estate, Walk const& walk, Hop const& hop
     if (hop.ending != Ending::not_routed) return std::nullopt;
     auto const& service = walk.message.to_service_name;
     if (hop.decision.misses_service)
-        for (auto const& [database, facts] : server.background.facts.databases)
-            if (auto const* drop =
-                    facts.doubts.find(Object::service, service.text(), DoubtReason::service_dropped))
+        for (auto const& database : values_of(estate.index().doubted_databases, hop.server))
+            if (auto const* drop = server.facts(database).doubts.find(Object::service, service.text(),
+                                                                      DoubtReason::service_dropped))
                 return drop->in(server.name, database);
     auto const& lookup = hop.decision.lookup;
     auto const* found = lookup.is_unnamed
                             ? server.facts(lookup.table)
                                   .doubts.find(Object::routing, service.text(), DoubtReason::route_dropped)
                             : nullptr;
-    if (found == nullptr && hop.decision.misses_service) found = uncalled_procedure(server, service);
+    if (found == nullptr && hop.decision.misses_service)
+        found = uncalled_procedure(estate, hop.server, service);
     return found != nullptr ? MaybeDoubt(*found) : std::nullopt;
 }
 
-Doubt const* uncalled_procedure(Server const& server, ServiceName const& service) {
-    for (auto const& [database, facts] : server.background.facts.databases)
+Doubt const* uncalled_procedure(Estate const& estate, ServerId id, ServiceName const& service) {
+    for (auto const& database : values_of(estate.index().doubted_databases, id)) {
+        auto const& facts = estate.server(id).facts(database);
         // A call would have put the service in doubt.
         if (auto const* found =
                 facts.doubts.find(Object::service, service.text(), DoubtReason::procedure_not_called);
             found != nullptr && !facts.doubts.has(Object::service, service.text()) &&
             !facts.services.contains(service.text()))
             return found;
+    }
     return nullptr;
 }
 
