@@ -108,6 +108,7 @@ void Chronology::index_send(std::size_t number, SendMessage const& event) {
     auto& dialog = dialogs_[event.conversation];
     if (event.sent_by == SentBy::target) {
         dialog.target_sends.push_back(number);
+        dialog.repliers.insert(event.from ? timeline_.after(number).database(*event.from) : std::nullopt);
         return;
     }
     dialog.initiator_sends.push_back(number);

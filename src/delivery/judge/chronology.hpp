@@ -66,6 +66,8 @@ struct Dialog {
     /// The `send` events of each side.
     std::vector<std::size_t> initiator_sends = {};
     std::vector<std::size_t> target_sends = {};
+    /// The databases that the targets' `send` events name, and nothing if one names none.
+    std::set<std::optional<DatabaseNumber>> repliers = {};
 
     [[nodiscard]] std::vector<std::size_t> const& sends(SentBy side) const {
         return side == SentBy::initiator ? initiator_sends : target_sends;

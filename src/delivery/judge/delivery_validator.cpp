@@ -91,6 +91,8 @@ private:
     struct Target {
         Incarnation side;
         InstanceNumber instance = 0;
+        // When it can first take part in the conversation.
+        UtcTime since = never();
     };
     using Times = std::set<UtcTime>;
 
@@ -182,9 +184,39 @@ private:
             return result;
         auto const& outward = outward_paths(conversation);
         for (auto const& [database, destination] : outward.destinations)
-            if (outward.can_reach(database, first_phase(conversation), phase_at(by)))
-                result.push_back({database, destination.instance});
+            if (auto const phase = outward.first_arrival(database, first_phase(conversation));
+                phase && *phase <= phase_at(by))
+                result.push_back({database, destination.instance, time_.phases()[*phase].begin});
         return result;
+    }
+
+    // When the target can first have a message. Without a delivery, it can only hold a later one.
+    [[nodiscard]] UtcTime first_receipt(std::size_t conversation, Target target) const {
+        auto const& sends = time_.dialog(conversation).initiator_sends;
+        std::size_t const second = time_.last_message_of(sends.front()).number > 1 ? 0 : 1;
+        auto at = second < sends.size() ? time_.time_of(sends[second]) : never();
+        if (auto const first = first_deliveries_.find({conversation, target.side});
+            first != first_deliveries_.end())
+            at = std::min(at, first->second);
+        return std::max(at, target.since);
+    }
+
+    // The targets that can affect the side's messages by that time. If all replies name the same sender, or
+    // none does, a target affects them only by receiving a message before the conversation is pinned (ACK-1).
+    std::vector<Target> parties(std::size_t conversation, SentBy side, UtcTime by = never()) {
+        auto result = targets(conversation, by);
+        if (side == SentBy::initiator || time_.dialog(conversation).repliers.size() > 1) return result;
+        if (auto const& pinned = progress_[{conversation, SentBy::initiator}].pinned; !pinned.empty())
+            by = std::min(by, time_.latest(*pinned.begin()));
+        for (auto& one : result) one.since = first_receipt(conversation, one);
+        std::erase_if(result, [&](Target one) { return by < one.since; });
+        return result;
+    }
+
+    UtcTime second_party_since(std::size_t conversation, SentBy side) {
+        auto all = parties(conversation, side);
+        std::sort(all.begin(), all.end(), [](Target a, Target b) { return a.since < b.since; });
+        return all.size() > 1 ? all[1].since : never();
     }
 
     // ---- replies
@@ -194,32 +226,28 @@ private:
         auto const& send = time_.send(reply);
         auto const latest = time_.latest(time_.time_of(reply.event));
         auto result = targets(send.conversation, latest);
-        if (result.empty()) return result;
-        // A target without a delivery can reply only if it holds a later message that arrived out of order.
-        auto const& sends = time_.dialog(send.conversation).initiator_sends;
-        bool const may_hold = time_.last_message_of(sends.front()).number > 1 ||
-                              (sends.size() > 1 && time_.time_of(sends[1]) <= latest);
         std::erase_if(result, [&](Target const& one) {
-            auto const first = first_deliveries_.find({send.conversation, one.side});
-            bool const has_received = first != first_deliveries_.end() && first->second <= latest;
-            return !(has_received || may_hold) || !time_.may_send(reply, one.side.database) ||
+            return latest < first_receipt(send.conversation, one) ||
+                   !time_.may_send(reply, one.side.database) ||
                    one.side < time_.timeline().after(reply.event).incarnation(one.side.database);
         });
         return result;
     }
 
-    // The conversation's only possible target until the reply is sent, unless it is restored by then.
+    // The only party until the reply is sent, unless it is restored by then or the reply names another.
     std::optional<Target> only_target(MessageKey reply) {
         auto const by = time_.latest(time_.time_of(reply.event));
-        auto const all = targets(time_.send(reply).conversation, by);
-        if (all.size() != 1 || time_.end_of(all.front().side) <= by) return std::nullopt;
+        auto const all = parties(time_.send(reply).conversation, SentBy::target, by);
+        if (all.size() != 1 || time_.end_of(all.front().side) <= by ||
+            !time_.may_send(reply, all.front().side.database))
+            return std::nullopt;
         return all.front();
     }
 
     bool is_certainly_sent(MessageKey key) {
         if (time_.send(key).sent_by == SentBy::initiator) return true;
         auto const target = only_target(key);
-        return target && time_.may_send(key, target->side.database) && follows_delivery(key, *target);
+        return target && follows_delivery(key, *target);
     }
 
     // Whether the reply's `send` event comes after the first delivery in the target.
@@ -240,7 +268,8 @@ private:
         bool meets_forward_limit = false;
         auto const can_reach = [&](Paths const& from) {
             meets_forward_limit = meets_forward_limit || from.meets_forward_limit;
-            return from.can_reach(database, phase_of(key.event), phase_at(time_.latest(at)));
+            auto const phase = from.first_arrival(database, phase_of(key.event));
+            return phase && *phase <= phase_at(time_.latest(at));
         };
         if (send.sent_by == SentBy::initiator) {
             if (can_reach(outward_paths(send.conversation))) return std::nullopt;
@@ -338,7 +367,7 @@ private:
     // ---- required deliveries
 
     // The times at which a required message is missing, and at which its delivery is late. They count only if
-    // they are before `until`, when one of the paths stops working.
+    // they are before `until`, when one of the paths stops working or a second party changes the terms.
     struct Deadline {
         UtcTime until = never();
         UtcTime missing = never();
@@ -381,7 +410,7 @@ private:
         if (!due) return std::nullopt;
         auto reason = fmt::format("the path {}, so the delivery was due by {}",
                                   still_works ? "works" : "worked", due->text());
-        auto receiver = targets(conversation, time_.latest(*due)).front();
+        auto receiver = parties(conversation, side, time_.latest(*due)).front();
         if (may_have_small_window(*key, receiver)) reason += send_window_note();
         if (side == SentBy::target)
             receiver = {time_.dialog(conversation).initiator,
@@ -417,8 +446,10 @@ private:
         if (send.sent_by == SentBy::target && !replier) return {never()};
         auto const& paths =
             replier ? return_paths(send.conversation, *replier) : outward_paths(send.conversation);
-        auto const& own = paths.period_after(from);
-        auto const all = targets(send.conversation, own.until.after_seconds(-1));
+        auto own = paths.period_after(from);
+        if (auto const second = second_party_since(send.conversation, send.sent_by); from < second)
+            own.until = std::min(own.until, second);
+        auto const all = parties(send.conversation, send.sent_by, own.until.after_seconds(-1));
         if (all.empty() || (replier && all.size() > 1)) return {own.until};
 
         auto const& side = progress(key);

@@ -269,13 +269,13 @@ private:
 
 }  // namespace
 
-bool Paths::can_reach(Incarnation database, std::size_t sent, std::size_t by) const {
+std::optional<std::size_t> Paths::first_arrival(Incarnation database, std::size_t sent) const {
     auto const found = destinations.find(database);
-    if (found == destinations.end()) return false;
+    if (found == destinations.end()) return std::nullopt;
     auto const& arrivals = found->second.arrivals;
-    auto const later = std::partition_point(arrivals.begin(), arrivals.end(),
-                                            [&](auto const& one) { return one.first <= by; });
-    return later != arrivals.begin() && sent <= (later - 1)->second;
+    auto const first = std::partition_point(arrivals.begin(), arrivals.end(),
+                                            [&](auto const& one) { return one.second < sent; });
+    return first == arrivals.end() ? std::nullopt : std::optional(first->first);
 }
 
 bool Paths::may_drop(std::size_t from) const {

@@ -44,8 +44,8 @@ struct Paths {
         std::vector<std::pair<std::size_t, std::size_t>> arrivals = {};
     };
 
-    /// Whether a message that is at its sender from phase `sent` on can be in the database by phase `by`.
-    [[nodiscard]] bool can_reach(Incarnation database, std::size_t sent, std::size_t by) const;
+    /// The first phase in which a message that is at its sender from phase `sent` on can be in the database.
+    [[nodiscard]] std::optional<std::size_t> first_arrival(Incarnation database, std::size_t sent) const;
     /// Whether the sender or a later instance may drop a message in phase `from` or later.
     [[nodiscard]] bool may_drop(std::size_t from) const;
     /// The first of `earlier` that ends after that time, or else `at_end`.

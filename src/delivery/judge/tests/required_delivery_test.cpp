@@ -247,26 +247,81 @@ TEST_F(TwoTargetsTest, NeedsEveryTargetToHaveAnIdentifier) {
 }
 
 // Acknowledgements need an event, so nothing has to pin the conversation.
-TEST_F(ValidatorTest, DeliveriesCountASecondTargetOnlyWhileThePathWorks) {
+// The longest wait is 60 seconds, so n is due at second 150, and overdue after twice the tolerance.
+TEST_F(ValidatorTest, DeliveriesAreNotExcusedByASecondTargetAfterAWholeQuietPeriod) {
     parts.parameters.resend_after = {60};
     auto const with_second_target_at = [&](Seconds when) {
-        set_up(
-            {route_to("store", guid_1)},
-            {send(0, "m"), send(0, "n"), create_route(when, route_to("depot", guid_2)), cut(500), end(900)});
+        set_up({route_to("store", guid_1)},
+               {send(0, "m"), send(0, "n"), create_route(when, route_to("depot", guid_2)), end(900)});
         add_depot();
         return deliveries({delivery(0)});
     };
-    EXPECT_EQ(with_second_target_at(499), "permitted");
-    EXPECT_EQ(with_second_target_at(500), "missing ACK-1");
+    EXPECT_EQ(with_second_target_at(152), "permitted");
+    EXPECT_EQ(with_second_target_at(153), "missing ACK-1");
 }
 
-TEST_F(ValidatorTest, DeliveriesDoNotRequireAReplyOnceASecondTargetIsReachable) {
-    parts.parameters.resend_after = {60};
-    set_up({route_to("store", guid_1)}, {send(0, "m"), send_reply(5, "r"), end(900)});
-    add_depot();
+// The store gets m. The depot is reachable from second 10 on, and a reply from second 20 is due at 170.
+class RivalTargetTest : public ValidatorTest {
+public:
+    void set_up_rival(std::vector<Event> events) {
+        events.insert(events.begin(), {send(0, "m"), create_route(10, route_to("depot", guid_2))});
+        events.push_back(end(900));
+        set_up({route_to("store", guid_1)}, std::move(events));
+        add_depot();
+        parts.parameters.resend_after = {60};
+    }
+    static Event reply_from(InstanceNumber from, Seconds when, std::string name) {
+        return event(when, SendMessage{std::move(name), 0, SentBy::target, Endpoint{from, "Parts"}});
+    }
+    static Observation at_depot(Seconds when) { return step(when, "depot", "m", Kind::deliver, "Parts"); }
+    static Observation returned(Seconds when, std::string name) {
+        return step(when, "shop", std::move(name), Kind::deliver, "Shop");
+    }
+};
+
+TEST_F(RivalTargetTest, ExcusesAReplyOnlyByADeliveryBeforeItIsOverdue) {
+    set_up_rival({send_reply(20, "r")});
+    EXPECT_EQ(deliveries({delivery(0), returned(20, "r")}), "permitted");
     EXPECT_EQ(deliveries({delivery(0)}), "missing ACK-1");
-    parts.events.insert(parts.events.end() - 1, create_route(10, route_to("depot", guid_2)));
-    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
+    EXPECT_EQ(deliveries({delivery(0), at_depot(172)}), "permitted");
+    EXPECT_EQ(deliveries({delivery(0), at_depot(173)}), "missing ACK-1");
+}
+
+TEST_F(RivalTargetTest, MayHoldASecondMessageWithoutAStep) {
+    set_up_rival({send_reply(20, "r"), send(172, "n")});
+    EXPECT_EQ(deliveries({delivery(0), delivery(172, "n")}), "permitted");
+    set_up_rival({send_reply(20, "r"), send(173, "n")});
+    EXPECT_EQ(deliveries({delivery(0), delivery(173, "n")}), "missing ACK-1");
+}
+
+TEST_F(RivalTargetTest, LeavesRepliesInOrderUntilItCanHaveAMessage) {
+    set_up_rival({send_reply(20, "r"), send_reply(30, "s")});
+    EXPECT_EQ(deliveries({delivery(0), returned(30, "s")}), "1 ORDER-1");
+    EXPECT_EQ(deliveries({delivery(0), at_depot(15), returned(30, "s")}), "permitted");
+}
+
+TEST_F(RivalTargetTest, ExcusesNoReplyOnceTheConversationIsPinned) {
+    checks = Checks::deliveries;
+    set_up_rival({send(15, "n"), send_reply(20, "r")});
+    auto const pinned_at = [&](Seconds when) {
+        return verdict(joined({direct(0), pinning(when), direct(15, "n")}));
+    };
+    EXPECT_EQ(pinned_at(13), "missing ACK-1");
+    EXPECT_EQ(pinned_at(14), "permitted");
+}
+
+// A forwarder's copy can reach the depot after the pin. Its reply is optional, and has its own sequence.
+TEST_F(RivalTargetTest, MaySendTheRepliesThatNameItAfterThePin) {
+    checks = Checks::deliveries;
+    auto const pinned = joined({direct(0), pinning(0), {at_depot(15)}});
+    set_up_rival({reply_from(at_hub, 20, "r")});
+    EXPECT_EQ(verdict(pinned), "permitted");
+    EXPECT_EQ(verdict(joined({pinned, {returned(800, "r")}})), "permitted");
+    set_up_rival({reply_from(at_store, 20, "r")});
+    EXPECT_EQ(verdict(pinned), "missing ACK-1");
+    set_up_rival({reply_from(at_store, 20, "r"), reply_from(at_hub, 30, "s"), reply_from(at_store, 40, "t")});
+    EXPECT_EQ(verdict(joined({pinned, {returned(20, "r"), returned(40, "t"), returned(45, "s")}})),
+              "permitted");
 }
 
 // The sender need not resend a message that the local target holds, so a pin to the store can strand it.
