@@ -384,3 +384,15 @@ local_dialog() {
     contains expired-route
     contains 'system clock'
 }
+
+@test "a missing service names the drop or the uncalled procedure in another database" {
+    local create='CREATE SERVICE Stock ON QUEUE Q ([DEFAULT])'
+    printf '%s\n' 'CREATE DATABASE Sales USE Sales CREATE QUEUE Q CREATE SERVICE Orders ON QUEUE Q' \
+        'CREATE DATABASE Parts USE Parts CREATE QUEUE Q' GO | tee dropped.sql >uncalled.sql
+    printf '%s\n' "$create" 'DROP SERVICE Stock' >>dropped.sql
+    run ssbroute where --from Sales --to Stock dropped.sql
+    contains "Service 'Stock' in Parts is rejected or dropped at dropped.sql:5"
+    echo "CREATE PROCEDURE Install AS $create" >>uncalled.sql
+    run ssbroute where --from Sales --to Stock uncalled.sql
+    contains "The procedure at uncalled.sql:4 creates service 'Stock', but nothing in the input calls it."
+}
