@@ -62,18 +62,22 @@ export function useBackgroundQuery(given, asked, find) {
  */
 export function useAddress({ view, decision: { present: state }, estate: { present: estate }, linked }, timed, onNavigate) {
     const written = useRef(null);
+    const seen = useRef(location.hash);
     useEffect(() => {
         let isCurrent = true;
         Promise.all([state, timed].map(fragmentOf)).then(([fragment, timedFragment]) => {
-            if (!isCurrent) return;
+            // The browser changes the address before it fires `hashchange`, so a new link may be waiting there.
+            if (!isCurrent || location.hash !== seen.current) return;
             const isListed = linked?.estate.files.some(({ content }) => estate.files.some((file) => file.content === content));
             written.current = { decision: timedFragment, estate: estate === linked?.estate ? linked.fragment : '' }[view];
             history.replaceState({ fragment, title: state.title, link: isListed ? linked.fragment : '' }, '', written.current || '#');
+            seen.current = location.hash;
         });
         return () => (isCurrent = false);
     }, [view, timed, estate]);
     useEffect(() => {
         const arrived = () => {
+            seen.current = location.hash;
             if (location.hash !== written.current) onNavigate();
         };
         addEventListener('hashchange', arrived);

@@ -145,8 +145,6 @@ explorerTest('all invalid fields have their messages at once', async ({ page, se
 });
 
 explorerTest('a link to an unknown case says so', async ({ page, permitted }) => {
-    // The explorer writes its fragment asynchronously, which could overwrite the link.
-    await page.waitForURL(/#./u);
     const address = page.url().split('#')[0];
     await page.goto(`${address}#case=errata/none`);
     await page.getByText('There is no case named “errata/none”. Nothing was changed.').waitFor();
@@ -154,6 +152,15 @@ explorerTest('a link to an unknown case says so', async ({ page, permitted }) =>
     await page.goto('about:blank');
     await page.goto(`${address}#case=errata/none`);
     await page.getByText('There is no case named “errata/none”. The page shows an example instead.').waitFor();
+});
+
+explorerTest('an edit does not overwrite a link that is about to open', async ({ page, press }) => {
+    // pushState changes the address without an event, so the test decides when `hashchange` follows.
+    await page.evaluate(() => history.pushState(null, '', '#case=errata/none'));
+    await press('Add database');
+    await page.waitForTimeout(500);
+    await page.evaluate(() => dispatchEvent(new Event('hashchange')));
+    await page.getByText('There is no case named “errata/none”. Nothing was changed.').waitFor();
 });
 
 explorerTest('pasted rows ignore blank lines and the row count', async ({ cell, paste, grid, permitted }) => {
