@@ -256,8 +256,11 @@ TEST_F(ValidatorTest, DeliveriesAreNotExcusedByASecondTargetAfterAWholeQuietPeri
         add_depot();
         return deliveries({delivery(0)});
     };
-    EXPECT_EQ(with_second_target_at(152), "permitted");
     EXPECT_EQ(with_second_target_at(153), "missing ACK-1");
+    EXPECT_EQ(with_second_target_at(152), "permitted");
+    // The second target also counts if the path works for only one more second.
+    parts.events.insert(parts.events.end() - 1, cut(153));
+    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
 }
 
 // The store gets m. The depot is reachable from second 10 on, and a reply from second 20 is due at 170.
