@@ -66,7 +66,7 @@ struct Dialog {
     /// The `send` events of each side.
     std::vector<std::size_t> initiator_sends = {};
     std::vector<std::size_t> target_sends = {};
-    /// The databases that the targets' `send` events name, and nothing if one names none.
+    /// The database in each reply's `from`, or `nullopt` for a reply without one.
     std::set<std::optional<DatabaseNumber>> repliers = {};
 
     [[nodiscard]] std::vector<std::size_t> const& sends(SentBy side) const {
