@@ -19,6 +19,7 @@ import time
 import ctest_example
 import decision_logs
 import estates
+import long_recordings
 import outages
 import over_time
 import previews
@@ -255,7 +256,7 @@ def main():
         "library": lambda: library_lines(build) + ctest_example.lines(build),
         "import": lambda: reading_lines(build) + dropping_lines(build),
         "simulation": lambda: delivery_lines(build) + [
-            line for module in (over_time, outages, route_changes)
+            line for module in (over_time, outages, route_changes, long_recordings)
             for line in module.lines(build / "ssbroute", time_and_memory)] + list(timeline_suite.lines(build / "ssbroute")),
         "estates": lambda: (
             line for module in (estates, previews) for line in module.lines(build / "ssbroute", time_and_memory)),

@@ -20,6 +20,8 @@ std::string disabled_rule_text(DeclaredParameters const& parameters) {
     if (declares("resend_after", formats::Json::array()))
         return "an empty resend_after turns resending off" + remedy;
     if (declares("forward_limit", 0)) return "a forward_limit of 0 turns forwarding off" + remedy;
+    if (declares("acknowledgements", "by-event"))
+        return "by-event turns automatic acknowledgements off" + remedy;
     return "";
 }
 

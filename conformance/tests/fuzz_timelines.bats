@@ -151,9 +151,9 @@ PYTHON
     [[ $stderr == *'the set of declared parameters differs'* ]]
 }
 
-@test "declared parameters: a handshake cannot turn resending or forwarding off" {
+@test "declared parameters: a handshake cannot turn resending, forwarding or acknowledgements off" {
     local parameters broker
-    for parameters in '{"resend_after":[]}' '{"forward_limit":0}'; do
+    for parameters in '{"resend_after":[]}' '{"forward_limit":0}' '{"acknowledgements":"by-event"}'; do
         broker="python3 ${root@Q}/conformance/implementations/python/broker.py --parameters '$parameters'"
         exits 1 conform --timelines --filter '*/both-claim/*' --impl "$broker" --update-known known.txt
         shows '^check failed parameters: .* off'

@@ -46,6 +46,11 @@ std::string words_of(delivery::Check const& found, History const& history, std::
     return text;
 }
 
+History cited_steps(delivery::Check const& found, History const& history) {
+    if (found.verdict == delivery::Check::Verdict::not_permitted) return {history.at(found.place)};
+    return found.instead.empty() ? History() : History{found.instead.front()};
+}
+
 // The steps that are judged at a level.
 History at_level(Level level, History history) {
     if (level == Level::deliveries)
@@ -139,9 +144,11 @@ public:
                     "the rules permit this history, but the case lists only others, and "
                     "one of those breaks a rule"};
         if (found.is_undecided) return {Verdict::unsupported, found.reason};
-        return {Verdict::violates, words_of(found, history, given.pointer(index)),
-                found.rules.empty() ? std::string_view() : found.rules.front(),
-                WrongStep{index, found.place}};
+        return {.verdict = Verdict::violates,
+                .explanation = words_of(found, history, given.pointer(index)),
+                .violated_rule = found.rules.empty() ? std::string_view() : found.rules.front(),
+                .wrong_step = WrongStep{index, found.place},
+                .cited_steps = cited_steps(found, history)};
     }
 
 private:
@@ -252,6 +259,9 @@ std::optional<WrongDelivery> wrong_delivery(delivery::Timeline const& timeline, 
         for (std::size_t i = 0; i < given.histories.size() && !forbidden; ++i) {
             auto found =
                 check(timeline, profile, given.histories[i], {timing, given.level, Checks::deliveries});
+            // Wrong steps, such as drops, cannot excuse a loss.
+            if (found.verdict == delivery::Check::Verdict::permitted && given.level == Level::steps)
+                found = check(timeline, profile, given.histories[i], {timing, Level::deliveries});
             if (found.verdict == delivery::Check::Verdict::permitted || found.is_undecided) continue;
             auto& wrong = found.verdict == delivery::Check::Verdict::incomplete ? missing : forbidden;
             wrong = WrongDelivery{i, std::move(found)};
@@ -278,14 +288,29 @@ Judgement judge_histories(GoldenTimeline const& golden, Response const& response
         judgement =
             judge_rejected(golden, given, permitted, match.fit, fits, declared, timing, stop, explanation);
     judgement.evidence = fits.evidence();
-    if (judgement.verdict != Verdict::violates) return judgement;
+    // Without steps, nothing shows that another answer is the cause of a missing delivery.
+    bool const may_hide_loss = judgement.verdict == Verdict::contested && given.level == Level::deliveries;
+    if (judgement.verdict != Verdict::violates && !may_hide_loss) return judgement;
     auto const wrong = wrong_delivery(golden.timeline, given, declared, timing, stop);
-    judgement.fails_deliveries = wrong.has_value();
-    // The explanation names only the first wrong step, which can hide a lost message.
-    if (wrong && judgement.explanation.find(wrong->check.reason) == std::string::npos)
-        judgement.explanation +=
-            "; the deliveries are wrong too: " +
-            words_of(wrong->check, given.histories[wrong->history], given.pointer(wrong->history));
+    if (!wrong) return judgement;
+    auto const& history = given.histories[wrong->history];
+    auto const words = words_of(wrong->check, history, given.pointer(wrong->history));
+    auto const cited = cited_steps(wrong->check, history);
+    if (may_hide_loss) {
+        auto const needed = fits.nearest(Fit::right, declared, declared.answers).value_or(PartialProfile());
+        judgement = {.verdict = Verdict::violates,
+                     .explanation = contested_under(needed, fits, declared, words).explanation +
+                                    "; if that is your broker's answer, declare it with --profile",
+                     .wrong_step = WrongStep{wrong->history, wrong->check.place},
+                     .some_reading_permits = true,
+                     .cited_steps = cited};
+    }
+    judgement.fails_deliveries = true;
+    // The first wrong step can hide a lost message.
+    if (judgement.cited_steps != cited) {
+        judgement.explanation += "; the deliveries are wrong too: " + words;
+        judgement.cited_steps.insert(judgement.cited_steps.end(), cited.begin(), cited.end());
+    }
     return judgement;
 }
 

@@ -175,6 +175,38 @@ TEST(TimelineVerdict, OnlyADeclaredAnswerExcusesAMissingDelivery) {
     auto const declared = judge(own, OneHistory{expires}, PartialProfile{request_end, request_end});
     EXPECT_EQ(declared.verdict, Verdict::violates);
     EXPECT_FALSE(declared.fails_deliveries);
+
+    OneHistory const nothing{{}, Level::deliveries};
+    auto const undeclared = judge(own, nothing);
+    EXPECT_EQ(undeclared.verdict, Verdict::violates);
+    EXPECT_TRUE(undeclared.fails_deliveries);
+    EXPECT_THAT(undeclared.explanation, HasSubstr("waiting-for-a-request=request-end"));
+    EXPECT_THAT(undeclared.explanation, EndsWith("declare it with --profile"));
+    EXPECT_EQ(undeclared.violated_rule, "");
+    EXPECT_EQ(undeclared.evidence, std::nullopt);
+    EXPECT_EQ(judge(own, nothing, PartialProfile{request_end, request_end}).verdict, Verdict::conforms);
+}
+
+// At the level `steps`, each drop would restart the quiet period.
+TEST(TimelineVerdict, WrongDropsDoNotExcuseAMissingDelivery) {
+    auto json = formats::parse_json(delayed_message).value();
+    auto& shop = json["instances"][0]["instance"]["databases"][0];
+    shop["services"].push_back("OrderParts");
+    shop["routes"] = formats::parse_json(R"([{"name": "Here", "address": "LOCAL"}])").value();
+    json["events"].insert(
+        json["events"].begin(),
+        formats::Json{{"at", json["start"]}, {"event", "instance-down"}, {"instance", "here"}});
+    json["events"].push_back(
+        {{"at", "2026-01-01T00:00:10Z"}, {"event", "instance-up"}, {"instance", "here"}});
+    json["events"].push_back({{"at", "2026-01-01T00:05:00Z"}, {"event", "advance"}});
+    formats::GoldenTimeline const own{"", "", "", formats::read_timeline(json).value(), {}, {}, {}, {}};
+    History history(4, drops.front());
+    int minutes = 0;
+    for (auto& step : history) step.at = step.at.after_seconds(++minutes * delivery::Seconds{60});
+
+    auto const judgement = judge(own, OneHistory{history});
+    EXPECT_EQ(judgement.verdict, Verdict::violates);
+    EXPECT_TRUE(judgement.fails_deliveries);
 }
 
 TEST(TimelineVerdict, NoHistoryIsNoViolation) {

@@ -73,6 +73,8 @@ struct Judgement {
     std::optional<Evidence> evidence = std::nullopt;
     /// Whether the deliveries of a history that `violates` are wrong too.
     bool fails_deliveries = false;
+    /// The wrong or missing steps that the explanation names.
+    delivery::History cited_steps = {};
 };
 
 bool contains_all(std::span<Outcome const> outcomes, std::span<Outcome const> wanted);

@@ -49,8 +49,9 @@ private:
         instance_ = state_.decisions.location(input, view);
         if (time_.network(view).instance(instance_).reach == Reach::down) return;
         auto const first = candidates_.size();
+        auto const begun = attempt == Attempt::prompt ? at_ : at_.after_seconds(-time_.network_timeout());
         for (auto& pending :
-             state_.requests.pending(instance_, input.service, at_, message_.key.preceding_events())) {
+             state_.requests.pending(instance_, input.service, begun, message_.key.preceding_events())) {
             input.pending = std::move(pending);
             auto const results = state_.decisions.results(input, view);
             for (auto const& decision : *results) add_decision(decision, attempt);

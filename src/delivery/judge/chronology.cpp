@@ -23,6 +23,12 @@ std::size_t count_before(std::span<std::size_t const> events, std::size_t versio
     return static_cast<std::size_t>(std::lower_bound(events.begin(), events.end(), version) - events.begin());
 }
 
+template <typename Predicate>
+std::size_t last_phase(std::vector<Phase> const& phases, Predicate const& has_begun) {
+    auto const later = phases.begin() + 1;
+    return static_cast<std::size_t>(std::partition_point(later, phases.end(), has_begun) - later);
+}
+
 }  // namespace
 
 std::string send_window_note() {
@@ -139,6 +145,17 @@ void Chronology::add_phases() {
             phases_.push_back({lifetime, {view_at(lifetime).version, lifetime.after_seconds(1)}});
     std::stable_sort(phases_.begin(), phases_.end(),
                      [](Phase const& one, Phase const& other) { return one.begin < other.begin; });
+    for (std::size_t i = 1; i < phases_.size(); ++i) {
+        auto const& [begin, view] = phases_[i];
+        auto const* event = begin == view.now ? &timeline_.events()[view.version - 1].kind : nullptr;
+        if (auto const* link = std::get_if<LinkReach>(event)) {
+            for (auto const end : {link->one, link->other}) phases_by_instance_[end].push_back(i);
+        } else {
+            auto const* reach = std::get_if<InstanceReach>(event);
+            phases_by_instance_[reach == nullptr ? std::nullopt : std::optional(reach->instance)].push_back(
+                i);
+        }
+    }
 }
 
 std::optional<InstanceNumber> Chronology::instance(std::string const& name) const {
@@ -178,6 +195,30 @@ std::vector<NetworkView> Chronology::views_since(UtcTime since, UtcTime at,
     return result;
 }
 
+std::size_t Chronology::phase_at(UtcTime at) const {
+    return last_phase(phases_, [&](Phase const& one) { return one.begin <= at; });
+}
+
+std::size_t Chronology::phase_before(UtcTime at) const {
+    return last_phase(phases_, [&](Phase const& one) { return one.begin < at; });
+}
+
+std::size_t Chronology::phase_of(std::size_t event) const {
+    return last_phase(
+        phases_, [&](Phase const& one) { return one.begin <= time_of(event) && one.view.version <= event; });
+}
+
+std::size_t Chronology::next_phase(std::size_t phase, std::set<InstanceNumber> const& instances) const {
+    auto const next_for = [&](std::optional<InstanceNumber> instance) {
+        auto const all = events_under(phases_by_instance_, instance);
+        auto const later = count_before(all, phase + 1);
+        return later < all.size() ? all[later] : phases_.size();
+    };
+    auto next = next_for(std::nullopt);
+    for (auto const instance : instances) next = std::min(next, next_for(instance));
+    return next;
+}
+
 std::size_t Chronology::expiry_epoch(UtcTime now) const {
     auto const [first, last] = std::equal_range(lifetimes_.begin(), lifetimes_.end(), now);
     return static_cast<std::size_t>((first - lifetimes_.begin()) + (last - lifetimes_.begin()));
@@ -205,6 +246,12 @@ bool Chronology::may_lack_principal(DatabaseNumber database, UtcTime from, UtcTi
     auto const all = views_since(earliest(from), to, 0);
     return std::any_of(all.begin(), all.end(),
                        [&](NetworkView view) { return network(view).lacks_principal(database); });
+}
+
+bool Chronology::may_leave(DatabaseNumber database, InstanceNumber host, UtcTime from, UtcTime to) const {
+    auto const is_there = [&](NetworkView view) { return hosts(database, view).contains(host); };
+    auto const all = views_since(earliest(from), to, 0);
+    return !std::all_of(std::find_if(all.begin(), all.end(), is_there), all.end(), is_there);
 }
 
 UtcTime Chronology::after_grace(DatabaseNumber database, UtcTime from) const {

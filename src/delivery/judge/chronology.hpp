@@ -108,6 +108,15 @@ public:
     [[nodiscard]] std::vector<NetworkView> views_within_timeout(UtcTime at,
                                                                 std::size_t preceding_events = 0) const;
     [[nodiscard]] std::vector<Phase> const& phases() const { return phases_; }
+    /// The last phase that begins by that time, before it, or by the event.
+    [[nodiscard]] std::size_t phase_at(UtcTime at) const;
+    [[nodiscard]] std::size_t phase_before(UtcTime at) const;
+    [[nodiscard]] std::size_t phase_of(std::size_t event) const;
+    [[nodiscard]] std::size_t first_phase(std::size_t conversation) const {
+        return phase_of(dialog(conversation).initiator_sends.front());
+    }
+    /// The first later phase that can affect these instances, or the number of phases.
+    [[nodiscard]] std::size_t next_phase(std::size_t phase, std::set<InstanceNumber> const& instances) const;
     /// Equal for two times if no route expires at either or between them.
     [[nodiscard]] std::size_t expiry_epoch(UtcTime now) const;
     [[nodiscard]] bool has_route_lifetimes() const { return !lifetimes_.empty(); }
@@ -115,6 +124,8 @@ public:
     [[nodiscard]] bool has_dynamic_routing() const { return has_dynamic_routing_; }
     /// The longest wait that the timeline's parameters configure.
     [[nodiscard]] Seconds longest_wait() const { return longest_wait_; }
+    /// How long a path must work before a delivery is required.
+    [[nodiscard]] Seconds quiet_period() const { return longest_wait_ + grace; }
 
     // Changes of the network.
     /// The first outage of the instance that is not over before `from`.
@@ -128,6 +139,9 @@ public:
     }
     /// Whether the database has no principal at some time within the tolerance of the interval.
     [[nodiscard]] bool may_lack_principal(DatabaseNumber database, UtcTime from, UtcTime to) const;
+    /// Whether the database moves or fails over from the instance within the tolerance of the interval.
+    [[nodiscard]] bool may_leave(DatabaseNumber database, InstanceNumber host, UtcTime from,
+                                 UtcTime to) const;
     /// When the database has first been up for `grace` seconds in a row since `from`.
     [[nodiscard]] UtcTime after_grace(DatabaseNumber database, UtcTime from) const;
     /// The instances that host the database. There are two if both partners are the principal.
@@ -187,6 +201,9 @@ private:
     bool has_dynamic_routing_ = false;
     std::set<BrokerIdentifier> mirrored_;
     std::vector<Phase> phases_;
+    // A phase in which an instance or link goes down or up is listed for that instance, or the link's ends.
+    // Every other phase is listed under `nullopt`.
+    std::map<std::optional<InstanceNumber>, std::vector<std::size_t>> phases_by_instance_;
     std::vector<std::vector<Outage>> outages_;
     std::vector<Dialog> dialogs_;
     // Numbers of events, in order.

@@ -23,7 +23,7 @@ std::optional<EarlyEnd> find_early_end(Validator& validator, std::vector<Message
                                        std::vector<MessageKey> const& undelivered) {
     auto const& time = validator.chronology();
     auto const end_of_quiet_period =
-        time.noticed(start_of_quiet_period(time.timeline())).after_seconds(time.longest_wait() + grace);
+        time.noticed(start_of_quiet_period(time.timeline())).after_seconds(time.quiet_period());
     auto deadlines = validator.steps_due_after_end();
     for (auto const key : undelivered) {
         auto const deadline = validator.delivery_deadline(key);
@@ -64,6 +64,11 @@ Coverage coverage_of(Validator& validator) {
     }
     result.undelivered = result.sent - delivered.size();
     result.early_end = find_early_end(validator, delivered, first_undelivered);
+    for (auto const key : first_undelivered) {
+        if (result.early_end || result.unexplained) break;
+        if (auto const reason = validator.unexplained_loss(key))
+            result.unexplained = {validator.chronology().id_of(key), *reason};
+    }
     return result;
 }
 

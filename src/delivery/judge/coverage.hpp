@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "model/utc_time.hpp"
 
@@ -19,10 +20,19 @@ struct EarlyEnd {
     bool is_delivered = false;
 };
 
+/// A message is undelivered although a path to its receiver was open, but no rule requires its delivery.
+struct UnexplainedLoss {
+    std::string message;
+    /// Why it is not required: a clause in lower case, without a period.
+    std::string_view reason;
+};
+
 struct Coverage {
     std::uint64_t sent = 0;
     std::uint64_t undelivered = 0;
     std::optional<EarlyEnd> early_end = std::nullopt;
+    /// The first one, unless the timeline ends too early.
+    std::optional<UnexplainedLoss> unexplained = std::nullopt;
 };
 
 namespace judge {

@@ -1,6 +1,7 @@
 #include "delivery/judge/decisions.hpp"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 #include <variant>
 
@@ -144,8 +145,16 @@ std::vector<ProgressPeriod> const& Decisions::progress_periods(DecisionInput con
     auto const [entry, is_new] = progress_periods_.try_emplace(input);
     auto& periods = entry->second;
     if (!is_new) return periods;
-    for (auto const& phase : chronology_.phases()) {
+    std::set<InstanceNumber> involved;
+    for (std::size_t i = 0; i < chronology_.phases().size(); i = chronology_.next_phase(i, involved)) {
+        auto const& phase = chronology_.phases()[i];
         auto const instance = location(input, phase.view);
+        involved = {instance};
+        auto const all = results(input, phase.view);
+        for (auto const& decision : *all)
+            for (auto const& next : next_instances(decision, instance, phase.view))
+                involved.insert(
+                    chronology_.network(phase.view).resolve(instance, next.address).value_or(instance));
         bool const was_guaranteed = !periods.empty() && periods.back().end == never();
         bool const is_guaranteed = guarantees_progress(input, phase.view);
         if (was_guaranteed && is_guaranteed && periods.back().instance == instance) continue;

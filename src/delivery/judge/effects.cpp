@@ -235,8 +235,10 @@ private:
         bool const could_progress = !is_request && !has_timed_out &&
                                     state_.guarantees_progress(message_, copies_, step_.at, preceding_events);
         copies_.last_seen = step_.at;
+        // A failed query neither creates nor fulfills the obligation to send a response.
+        bool const must_finish = candidate_.effect == Effect::receive_claim ||
+                                 (copies_.part != Part::message && (was_fresh_ || copies_.unfinished));
         copies_.unfinished.reset();
-        bool const must_finish = candidate_.effect == Effect::receive_claim || copies_.part != Part::message;
         if (could_progress && candidate_.partner && must_finish) copies_.unfinished = step_.at;
         if (copies_.part != Part::message) return;
 
@@ -259,7 +261,9 @@ private:
             ++copies_.attempts;
             return;
         }
-        if (was_fresh_ && all([](CandidateStep const& one) { return one.owes_request; }))
+        // If another copy was waiting here, the step may be its attempt at the end of a request.
+        if (was_fresh_ && all([](CandidateStep const& one) { return one.owes_request; }) &&
+            (copies_.waiting == 1 || !ends_fruitless_request(service)))
             copies_.owes_request = step_.at;
         auto const* request = is_request
                                   ? &state_.requests.add(candidate_.at, service, step_.at, preceding_events)
@@ -346,13 +350,21 @@ private:
                 copies_.retry = {Retry::After::sending, step_.at};
             return;
         }
-        // If a message may have carried this acknowledgement, the separate one can still follow.
-        if (!copies_.origin || copies_.part != Part::acknowledgement ||
-            !may_be_carried(state_, message_, candidate_.header.acknowledger, step_.at))
+        if (!may_remain())
             --copies_.waiting;
         else if (was_fresh_ || was_spare_)
             ++copies_.spare;
         if (copies_.headers.size() == 1) merge_fresh_copies(copies_);
+    }
+
+    // Whether an acknowledgement can still follow, because the step may be that of one which a message
+    // carried, or of another database's.
+    [[nodiscard]] bool may_remain() const {
+        auto const is_own = [&](CandidateStep const& one) {
+            return !one.copies->origin || one.copies->origin == copies_.origin;
+        };
+        return copies_.origin && copies_.part == Part::acknowledgement &&
+               (!all(is_own) || may_be_carried(state_, message_, candidate_.header.acknowledger, step_.at));
     }
 
     // Equal copies may be merged, so the others need no step of their own.

@@ -155,6 +155,13 @@ private:
         return copies_.is_senders() && time_.earliest(sent) <= state_.earlier_acknowledged_at(message_, size);
     }
 
+    // A smaller window explains a first attempt that never comes, or that comes once that window has opened.
+    [[nodiscard]] bool may_have_small_window(UtcTime sent) const {
+        for (std::size_t size = 1; size < send_window && may_wait_for_window(size, sent); ++size)
+            if (!now_ || state_.earlier_acknowledged_at(message_, size) != never()) return true;
+        return false;
+    }
+
     std::optional<Violation> check_oldest_fresh() {
         auto const arrival = copies_.fresh.begin()->first;
         // Another copy that the instance holds absorbs this one.
@@ -209,17 +216,19 @@ private:
         if (!copies_.origin && !violation.instead.empty() &&
             violation.instead.front().kind == ObservationKind::forward)
             violation.rules = {id(RuleOverTime::forward_2)};
-        if (may_wait_for_window(1, arrival)) violation.reason += send_window_note();
+        if (may_have_small_window(arrival)) violation.reason += send_window_note();
         return violation;
     }
 
-    // Whether the side ends, or an outage may lose its response, before the first step is due.
+    // Whether the side ends, or an outage, move or failover may lose its response, before the first step is
+    // due.
     [[nodiscard]] bool is_excused(UtcTime arrival) const {
         if (!copies_.origin) return false;
         if (copies_.is_senders()) return end() <= first_step_deadline();
         auto const side = time_.incarnation(*copies_.origin, time_.view_at(arrival));
         return state_.end_of_receiver(message_, side) <= first_step_deadline() ||
-               arrival.after_seconds(grace) < time_.after_grace(side.database, arrival);
+               arrival.after_seconds(grace) < time_.after_grace(side.database, arrival) ||
+               time_.may_leave(side.database, copies_.at, arrival, arrival.after_seconds(grace));
     }
 
     // Whether the acknowledgement of another message may have been sent in place of this one.

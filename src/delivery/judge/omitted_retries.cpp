@@ -38,6 +38,8 @@ std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& m
                                            UtcTime now, Effect effect) {
     auto const since = copies.retry ? copies.retry->since : copies.last_seen;
     if (copies.waiting == 0 || now <= since) return std::nullopt;
+    // Only an optional resend can be dropped without a step.
+    if (effect == Effect::drop && copies.retry) return std::nullopt;
     auto const version = state.chronology.view_at(since).version;
     for (auto const at : retry_times(state.chronology, since, now)) {
         // A partner's denial does not make an attempt fail if the other partner accepts the message.
@@ -45,7 +47,7 @@ std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& m
         auto const candidates = candidate_steps(state, message, copies, copies.at, at, Logged::no);
         if (std::any_of(candidates.begin(), candidates.end(), [&](CandidateStep const& one) {
                 return one.effect == effect && !one.broken_rule && !one.owes_request &&
-                       version <= one.view.version;
+                       (effect != Effect::receive || one.is_optional) && version <= one.view.version;
             }))
             return at;
     }
@@ -60,8 +62,9 @@ void assume_delay(HistoryState& state, MessageRecord const& message, UtcTime now
 
 void assume_end_of_delay(HistoryState& state, MessageRecord const& message, UtcTime now) {
     auto& side = state.side(message);
-    if (side.delayed_at && !side.may_resume_silently)
-        side.may_resume_silently = first_omitted_retry_of_side(state, message, now, Effect::fail).has_value();
+    for (auto const effect : {Effect::fail, Effect::drop, Effect::receive})
+        if (side.delayed_at && !side.may_resume_silently)
+            side.may_resume_silently = first_omitted_retry_of_side(state, message, now, effect).has_value();
 }
 
 }  // namespace ssbroute::delivery::judge

@@ -19,7 +19,7 @@ std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& m
 /// Marks the message's side as delayed if an omitted retry of another of its messages can have delayed it.
 void assume_delay(HistoryState& state, MessageRecord const& message, UtcTime now);
 
-/// Lets the side's delay end without a step if an omitted retry can have found a route and failed to use it.
+/// Lets the side's delay end without a step if an omitted retry can have had another outcome than `delay`.
 void assume_end_of_delay(HistoryState& state, MessageRecord const& message, UtcTime now);
 
 }  // namespace ssbroute::delivery::judge

@@ -375,13 +375,22 @@ private:
         if (gives_up(step_)) return accept_giving_up();
         if (kind == ObservationKind::drop || kind == ObservationKind::discard) {
             auto const delayed = message_.responses_delayed.extract({step_.part, instance_});
-            return delayed && time_.earliest(step_.at) <= delayed.mapped();
+            return (delayed && time_.earliest(step_.at) <= delayed.mapped()) || is_left_behind();
         }
         if (kind == ObservationKind::acknowledge)
             return step_.part == Part::acknowledgement && message_.is_acknowledged() &&
                    step_.at <= time_.latest(message_.acknowledged_at) && is_at_sender();
         if (outlasts_acknowledgement()) return true;
         return entry(kind).object == "address" && accept_late_answer();
+    }
+
+    // Whether an acknowledgement may have been pending here when its database moved or failed over.
+    [[nodiscard]] bool is_left_behind() const {
+        return step_.part == Part::acknowledgement &&
+               std::any_of(message_.receipts.begin(), message_.receipts.end(), [&](Receipt const& one) {
+                   return time_.may_leave(one.database.database, instance_,
+                                          std::max(one.arrived, step_.at.after_seconds(-grace)), step_.at);
+               });
     }
 
     // Part of MIRROR-3. Each copy that waited for the route's first send may still get the other answer.

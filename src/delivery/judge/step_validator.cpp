@@ -85,6 +85,10 @@ public:
         return retry == never() ? due : std::max(due, retry);
     }
 
+    std::optional<std::string_view> unexplained_loss(MessageKey key) override {
+        return deliveries_->unexplained_loss(key);
+    }
+
 private:
     std::optional<Violation> check_step(MessageKey key, InstanceNumber instance, Observation const& step) {
         if (!has_sender(key, instance, step)) assume_target(key, instance, step);

@@ -70,6 +70,8 @@ public:
     virtual bool is_reply_sent(std::size_t event) = 0;
     /// When the loss of a side's first undelivered message becomes a violation, or `never`.
     virtual UtcTime delivery_deadline(MessageKey key) = 0;
+    /// If some path led to the receiver of that message for a whole quiet period, why it is not required.
+    virtual std::optional<std::string_view> unexplained_loss(MessageKey key) = 0;
     /// The messages whose acknowledgement or release is missing but not yet due, with the deadline.
     [[nodiscard]] virtual std::map<MessageKey, UtcTime> steps_due_after_end() const { return {}; }
 };

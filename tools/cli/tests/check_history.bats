@@ -126,3 +126,12 @@ JSON
     sent 00:10 >shop.jsonl
     refused "shop.jsonl: the file is a broker's log without its timeline" ssbroute check-history shop.jsonl
 }
+
+@test "a loss that no rule forbids is inconclusive, and the output says why" {
+    record "$(send 00:10), $(link 00:10 down), $(link 00:20 up), $(advance 10:00)" "$(sent 00:10)"
+    sed -i 's/"acknowledgements": "by-event"/"resend_after": []/' recording.json
+    run -1 ssbroute check-history recording.json
+    contains inconclusive 'm1 may be lost' 'because resending is off'
+    run -0 ssbroute check-history --no-strict --json recording.json
+    contains '"verdict":"inconclusive"' '"unexplained":{"message":"m1","reason":"resending is off'
+}

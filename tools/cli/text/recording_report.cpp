@@ -72,6 +72,8 @@ OrderedJson coverage_json(delivery::Coverage const& coverage) {
     OrderedJson value = {{"sent", coverage.sent}, {"undelivered", coverage.undelivered}};
     if (auto const& early = coverage.early_end)
         value["too_short"] = {{"message", early->message}, {"record_until", early->record_until.text()}};
+    if (auto const& loss = coverage.unexplained)
+        value["unexplained"] = {{"message", loss->message}, {"reason", loss->reason}};
     return value;
 }
 
@@ -84,6 +86,11 @@ std::string coverage_lines(delivery::Coverage const& coverage) {
             "timeline with an `advance` event at that time\n",
             visible(early->message), early->is_delivered ? "acknowledged" : "lost",
             early->record_until.text());
+    if (auto const& loss = coverage.unexplained)
+        lines += fmt::format(
+            "{} may be lost: a path to its receiver was open for a whole quiet period, but its delivery "
+            "cannot be required, because {}\n",
+            visible(loss->message), loss->reason);
     if (coverage.sent == 0) lines += "the recording tests nothing; add a `send` event to the timeline\n";
     return lines;
 }

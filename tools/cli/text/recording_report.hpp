@@ -21,9 +21,9 @@ struct JudgedRecording {
     /// The position of a later step that may have sent the copy that the wrong step lacks.
     std::optional<std::size_t> later_cause = std::nullopt;
 
-    /// No step is wrong or missing, but the recording has no message, or ends before a message is due.
+    /// No step is wrong or missing, but the recording has no message, is too short or may hide a loss.
     [[nodiscard]] bool is_inconclusive() const {
-        return coverage && (coverage->sent == 0 || coverage->early_end);
+        return coverage && (coverage->sent == 0 || coverage->early_end || coverage->unexplained);
     }
 };
 

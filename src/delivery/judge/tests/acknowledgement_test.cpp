@@ -212,5 +212,73 @@ TEST_F(ValidatorTest, LetsAnAcknowledgementOutlastAnOutageBy90Seconds) {
         "permitted");
 }
 
+class FailoverAcknowledgementTest : public ValidatorTest {
+public:
+    void fail_over_at(Seconds when) {
+        set_up({route_to("store")}, {send(0, "m"), acknowledge(0), fail_over(when), end(900)});
+    }
+};
+
+TEST_F(FailoverAcknowledgementTest, MayBeLostWithin90Seconds) {
+    fail_over_at(91);
+    EXPECT_EQ(verdict(direct(0)), "permitted");
+    fail_over_at(92);
+    EXPECT_EQ(verdict(direct(0)), "missing ACK-1");
+}
+
+TEST_F(FailoverAcknowledgementTest, MayOnlyBeDroppedByTheFormerHost) {
+    fail_over_at(10);
+    EXPECT_EQ(verdict(joined({direct(0), {answer(100, "store", Kind::drop)}})), "permitted");
+    EXPECT_EQ(verdict(joined({direct(0), {answer(102, "store", Kind::drop)}})), "2 ACK-1");
+    EXPECT_EQ(verdict(joined({direct(0), {answer(20, "store", Kind::send, "shop")}})), "2 ACK-1");
+    EXPECT_EQ(verdict(joined({direct(0), {answer(20, "hub", Kind::drop)}})), "2 ACK-1");
+}
+
+// The reply's acknowledgement takes the mirrored route, on which the spare denies being the principal.
+TEST_F(ValidatorTest, ADenialNeitherCreatesNorFulfillsTheObligationToAcknowledge) {
+    set_up({mirrored_route()},
+           {send(0, "m"), send_reply(5, "r"), acknowledge(10, "r"), acknowledge(10, "r"), end(900)});
+    auto const replied =
+        joined({{step(0, "shop", "m", Kind::claims, "store")},
+                direct(0),
+                {step(5, "store", "r", Kind::send, "shop"), step(5, "shop", "r", Kind::deliver, "Shop")}});
+    parts.events.insert(parts.events.begin() + 2, {down(7, at_shop), up(8, at_shop)});
+    History const denied = {answer(10, "shop", Kind::denies, "spare", "r")};
+    History const sent = {answer(10, "shop", Kind::claims, "store", "r"),
+                          answer(10, "shop", Kind::send, "store", "r"),
+                          answer(10, "store", Kind::acknowledge, {}, "r")};
+    EXPECT_EQ(verdict(joined({replied, denied})), "missing MIRROR-2");
+    EXPECT_EQ(verdict(joined({replied, denied, denied})), "missing MIRROR-2");
+    EXPECT_EQ(verdict(joined({replied, denied, sent})), "permitted");
+
+    // An acknowledgement that could not leave owes no retry.
+    parts.events.insert(parts.events.begin() + 4, cut(8));
+    parts.events.insert(parts.events.end() - 1, repair(20));
+    EXPECT_EQ(verdict(joined({replied,
+                              {answer(10, "shop", Kind::no_answer, "store", "r"),
+                               answer(30, "shop", Kind::denies, "spare", "r")}})),
+              "permitted");
+}
+
+// The store has two databases with the service. The second one's acknowledgement leaves last.
+TEST_F(ValidatorTest, DoesNotGuessWhichDatabaseOfAnInstanceAcknowledges) {
+    parts.parameters = {.resend_after = {5}};
+    set_up({route_to("store")}, {send(0, "m"), end(30)});
+    parts.instances.pop_back();
+    parts.instances[at_store] = instance(
+        "store",
+        {target(guid_1).routing_by({return_route()}),
+         database("Other").identified_by(guid_2).offering({"OrderParts"}).routing_by({return_route()})});
+    auto const leaves = answer(20, "store", Kind::send, "shop");
+    EXPECT_EQ(verdict(joined({direct(0),
+                              direct(5, "m", Kind::duplicate),
+                              {step(10, "shop", "m", Kind::send, "store"),
+                               step(10, "store", "m", Kind::deliver, "Other")},
+                              pinning(20),
+                              {leaves, answer(20, "shop", Kind::acknowledge), leaves,
+                               answer(20, "shop", Kind::refuse, guid_2)}})),
+              "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

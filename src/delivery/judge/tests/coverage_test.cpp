@@ -22,6 +22,8 @@ public:
         if (auto const& early = found->early_end)
             text += ", " + early->message + " until " +
                     std::to_string(early->record_until.unix_seconds() - start.unix_seconds());
+        if (auto const& loss = found->unexplained)
+            text += ", " + loss->message + ": " + std::string(loss->reason);
         return text;
     }
 
@@ -112,6 +114,76 @@ TEST_P(CoverageTest, CountsAReplyOnlyIfItsTargetWasReached) {
               "1 of 2 undelivered, reply until 170");
 }
 
+TEST_P(CoverageTest, ALoggedDiscardExplainsALossWithoutResending) {
+    set_up({route_to("hub")}, {send(0, "m"), end(150)});
+    EXPECT_EQ(coverage({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::discard)}),
+              GetParam() == Level::steps
+                  ? "1 of 1 undelivered"
+                  : "1 of 1 undelivered, m: resending is off, and its only copy may have been lost");
+}
+
+TEST_P(CoverageTest, DoubtsALossBehindASendWindow) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {event(0, SendMessage{.message = "m", .count = 17}), end(150)});
+    History history;
+    for (int number = 1; number <= 16; ++number)
+        history = joined({history, direct(0, "m-" + std::to_string(number))});
+    for (int number = 1; number <= 16; ++number)
+        history = joined({history, direct(60, "m-" + std::to_string(number), Kind::duplicate)});
+    EXPECT_EQ(coverage(history), "1 of 17 undelivered, m-17: it may be waiting for a send window");
+}
+
+// The histories have only deliveries.
+class UnexplainedLossTest : public CoverageTest {
+public:
+    UnexplainedLossTest() { parts.parameters.resend_after = {60}; }
+};
+
+TEST_P(UnexplainedLossTest, NeedsAPathThatIsOpenForAWholeQuietPeriod) {
+    auto const stopped_at = [&](Seconds when) {
+        set_up({route_to("hub")}, {send(0, "m"), down(when, at_store), end(900)});
+        return coverage({});
+    };
+    EXPECT_EQ(stopped_at(149), "1 of 1 undelivered");
+    EXPECT_THAT(stopped_at(150), StartsWith("1 of 1 undelivered, m: a forwarder may have discarded it"));
+    parts.conversations[0].lifetime = 149;
+    EXPECT_EQ(stopped_at(150), "1 of 1 undelivered");
+}
+
+TEST_P(UnexplainedLossTest, CountsThePeriodFromTheLatestDeliveryAndFromANoticedRepair) {
+    set_up({route_to("hub")}, {send(0, "m"), send(0, "n"), down(200, at_store), end(900)});
+    EXPECT_EQ(coverage({delivery(51)}), "1 of 2 undelivered");
+    EXPECT_THAT(coverage({delivery(50)}), StartsWith("1 of 2 undelivered, n: a forwarder"));
+    set_up({route_to("hub")},
+           {cut(0, at_hub), send(0, "m"), repair(40, at_hub), down(200, at_store), end(900)});
+    timing.network_timeout = 11;
+    EXPECT_EQ(coverage({}), "1 of 1 undelivered");
+    timing.network_timeout = 10;
+    EXPECT_THAT(coverage({}), StartsWith("1 of 1 undelivered, m: a forwarder"));
+}
+
+TEST_P(UnexplainedLossTest, NamesAChoiceOfPaths) {
+    set_up({route_to("store"), route("Other").to("OrderParts").at(address_of("nowhere"))},
+           {send(0, "m"), end(900)});
+    EXPECT_THAT(coverage({}), HasSubstr("m: the broker may have taken another permitted path"));
+}
+
+TEST_P(UnexplainedLossTest, NamesASecondTarget) {
+    set_up({route_to("store", guid_1), route_to("depot", guid_2)},
+           {send(0, "m"), send(1, "n"), send_reply(10, "r"), end(900)});
+    add_depot();
+    EXPECT_THAT(coverage({delivery(0), delivery(1, "n")}), HasSubstr("r: replies are optional"));
+    EXPECT_THAT(coverage({delivery(0)}), HasSubstr("n: a second target may be holding it"));
+}
+
+TEST_P(UnexplainedLossTest, NeedsAPathToTheTargetThatGotThePredecessor) {
+    set_up({route_to("store", guid_1), route_to("depot", guid_2)},
+           {send(0, "m"), cut(5), send(10, "n"), end(900)});
+    add_depot();
+    EXPECT_EQ(coverage({delivery(0)}), "1 of 2 undelivered");
+}
+
+INSTANTIATE_TEST_SUITE_P(Deliveries, UnexplainedLossTest, testing::Values(Level::deliveries));
 INSTANTIATE_TEST_SUITE_P(Steps, CoverageTest, testing::Values(Level::steps));
 INSTANTIATE_TEST_SUITE_P(Deliveries, CoverageTest, testing::Values(Level::deliveries));
 

@@ -319,5 +319,31 @@ TEST_F(ValidatorTest, InfersAHoldAtTheFormerPrincipalFromAResendWithoutAStep) {
               "permitted");
 }
 
+// Without a route, n delays the side. The resend of m is a duplicate within the instance, and ends the delay.
+TEST_F(ValidatorTest, LetsAnOmittedDuplicateEndADelay) {
+    auto const sends_during_the_delay = [&](std::vector<Seconds> resend_after) {
+        parts.parameters.resend_after = std::move(resend_after);
+        set_up_local({route("Local")}, {send(0, "m"), drop_route(5, "Local"), send(10, "n"),
+                                        create_route(15, route("Local")), send(30, "o")});
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"), step(10, "shop", "n", Kind::delay),
+                        step(30, "shop", "o", Kind::hold, "Parts")});
+    };
+    EXPECT_EQ(sends_during_the_delay({20}), "permitted");
+    EXPECT_EQ(sends_during_the_delay({}), "2 DELAY-1");
+}
+
+// The route leads back to the sender's instance, which lacks the service and drops the messages (LOOP-1).
+TEST_F(ValidatorTest, LetsAnOmittedResendThatIsDroppedAgainEndADelay) {
+    auto const sends_during_the_delay = [&](std::vector<Seconds> resend_after) {
+        parts.parameters.resend_after = std::move(resend_after);
+        set_up({route_to("shop")}, {send(0, "m"), drop_route(5, "Out"), send(10, "n"),
+                                    create_route(15, route_to("shop")), send(30, "o")});
+        return verdict({step(0, "shop", "m", Kind::drop), step(10, "shop", "n", Kind::delay),
+                        step(30, "shop", "o", Kind::drop)});
+    };
+    EXPECT_EQ(sends_during_the_delay({20}), "permitted");
+    EXPECT_EQ(sends_during_the_delay({}), "2 DELAY-1");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

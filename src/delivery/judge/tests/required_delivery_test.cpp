@@ -343,5 +343,48 @@ TEST_F(ValidatorTest, DeliveriesDoNotRequireAMessageThatALocalSecondTargetMayHol
     EXPECT_EQ(deliveries({delivery(0)}), "permitted");
 }
 
+TEST_F(ValidatorTest, DeliveriesAreNotExcusedByAPinFromBeforeTheConversation) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store")}, {restore(10), send(20, "m"), end(900)});
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+    set_up({route_to("store")}, {restore(10), send(20, "m"), send(30, "n"), end(900)});
+    EXPECT_EQ(deliveries({delivery(20)}), "missing ACK-1");
+    set_up({route_to("store")}, {send(0, "m"), restore(10), send(30, "n"), end(900)});
+    EXPECT_EQ(deliveries({delivery(0)}), "permitted");
+}
+
+// Both routes name only the service, so a pinned message can go to the wrong target.
+TEST_F(ValidatorTest, DeliveriesAreExcusedByAPinOnlyIfATargetCanHaveAMessage) {
+    parts.parameters.resend_after = {60};
+    auto const loses_everything = [&](std::vector<Event> events) {
+        set_up({route_to("store"), route("Other").to("OrderParts").at(address_of("depot"))},
+               std::move(events));
+        add_depot();
+        return deliveries({});
+    };
+    EXPECT_EQ(loses_everything({send(0, "m"), end(900)}), "missing ACK-1");
+    EXPECT_EQ(loses_everything({send(0, "m"), send(1, "n"), end(900)}), "permitted");
+}
+
+TEST_F(ValidatorTest, DeliveriesAreNotExcusedByARestoreAfterAWholeQuietPeriod) {
+    parts.parameters.resend_after = {60};
+    auto const loses_a_reply = [&](Seconds restored) {
+        set_up({route_to("store")}, {send(0, "m"), send_reply(10, "r"), restore(restored), end(900)});
+        return deliveries({delivery(0)});
+    };
+    EXPECT_EQ(loses_a_reply(162), "permitted");
+    EXPECT_EQ(loses_a_reply(163), "missing ACK-1");
+}
+
+TEST_F(ValidatorTest, DeliveriesWaitForARequestAtAForwarder) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("hub")},
+           {send(0, "m"), create_route(10, route_to("store"), {at_hub, "msdb"}), end(900)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route()});
+    EXPECT_EQ(deliveries({}), "missing ACK-1");
+    profile.prefer(ReadingOverTime::waiting_for_a_request, 1);
+    EXPECT_EQ(deliveries({}), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

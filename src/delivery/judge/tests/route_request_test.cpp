@@ -383,5 +383,26 @@ TEST_F(ValidatorTest, AcceptsAnImmediateRequestByAMessageThatAnEarlierRequestRes
     EXPECT_EQ(delayed_at(12), "2 DYNAMIC-1");
 }
 
+// The second copy arrives in the request's last second, and is merged with the first.
+TEST_F(ValidatorTest, DoesNotTakeTheDelayAtTheEndOfARequestForANewCopys) {
+    parts.parameters.resend_after = {7, 60};
+    set_up({route_to("hub")}, {send(0, "m"), request_ended(8, at_hub), end(20)});
+    parts.instances[at_hub] = forwarder("hub", {dynamic_route(), route("Any").at(address_of("nowhere"))});
+    History history = {step(0, "shop", "m", Kind::send, "hub"), route_request(0, "hub"),
+                       step(8, "shop", "m", Kind::send, "hub"), step(8, "hub", "m", Kind::delay)};
+    EXPECT_EQ(verdict(history), "permitted");
+}
+
+TEST_F(ValidatorTest, LetsAnAttemptTimeOutAfterTheRequestHasEnded) {
+    set_up({dynamic_route(), route("Any").at(address_of("nowhere"))},
+           {send(0, "n"), send(3, "m"), request_ended(5), end(12)});
+    add_second_conversation();
+    std::get<SendMessage>(parts.events[0].kind).conversation = 1;
+    History const history = {route_request(0, "shop", "n"), step(5, "shop", "n", Kind::delay),
+                             step(8, "shop", "m", Kind::unreachable, "nowhere")};
+    timing.network_timeout = 11;
+    EXPECT_EQ(verdict(history), "permitted");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test

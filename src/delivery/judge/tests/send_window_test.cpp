@@ -153,7 +153,7 @@ TEST_F(SendWindowTest, ASingleTargetNeedsNoIdentifierToOpenTheWindow) {
     EXPECT_EQ(deliveries(first(16)), "missing ACK-1");
 }
 
-TEST_F(SendWindowTest, ALocalDeliveryNeedsAReturnPathThatNeverFailed) {
+TEST_F(SendWindowTest, ALocalDeliveryFreesItsPlaceOnceTheReturnPathWorks) {
     acknowledge_automatically();
     History delivered;
     for (int number = 1; number <= 16; ++number)
@@ -162,6 +162,10 @@ TEST_F(SendWindowTest, ALocalDeliveryNeedsAReturnPathThatNeverFailed) {
     set_up_local({route("Local")}, {burst, end(900)});
     EXPECT_EQ(deliveries(delivered), "missing ACK-1");
     set_up_local({route("Local")}, {burst, down(0, at_shop), up(10, at_shop), end(900)});
+    EXPECT_EQ(deliveries(delivered), "missing ACK-1");
+    set_up_local({route("Local")},
+                 {drop_route(0, "Local", {at_shop, "Parts"}),
+                  create_route(0, return_route("nowhere"), {at_shop, "Parts"}), burst, end(900)});
     EXPECT_EQ(deliveries(delivered), "permitted");
 }
 
@@ -185,6 +189,13 @@ TEST_F(SendWindowTest, AtTheLevelStepsTheQuietPeriodFollowsTheWait) {
         EXPECT_FALSE(loses_a_message_by(499, {restart}));
         EXPECT_TRUE(loses_a_message_by(500, {restart}));
     }
+}
+
+TEST_F(SendWindowTest, ALateFirstAttemptSuggestsAWindowOnlyAfterAnAcknowledgement) {
+    set_up({route_to("store")}, {send(0, "m"), send(1, "n"), acknowledge(9)});
+    EXPECT_EQ(verdict(joined({direct(0), direct(8, "n")})), "2 SEND-1");
+    EXPECT_THAT(judged(joined({direct(0), direct(8, "n")})).reason, Not(HasSubstr("window")));
+    EXPECT_THAT(judged(joined({direct(0), pinning(9), direct(9, "n")})).reason, HasSubstr("window"));
 }
 
 }  // namespace
