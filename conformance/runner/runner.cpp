@@ -61,9 +61,9 @@ public:
         std::lock_guard const lock(mutex_);
         auto& kept = answers_[number];
         if (!kept) ++done_;
-        if (kept && counts(number, kept->judgement)) --failures_;
-        if (counts(number, judgement)) ++failures_;
+        if (kept && counts(number, *kept)) --failures_;
         kept = Answer{std::move(what), std::move(judgement), seconds};
+        if (counts(number, *kept)) ++failures_;
     }
 
     [[nodiscard]] bool has_failed_enough() const {
@@ -91,11 +91,14 @@ private:
         }
         return asked(number).judge(*what);
     }
-    [[nodiscard]] bool counts(Number number, Judgement const& judgement) const {
-        return is_failure(judgement.verdict) &&
-               (options_.requires_optional || asked(number).convention().empty() ||
-                is_fault(judgement.verdict)) &&
-               !is_listed_as_known(options_, cases_[number / options_.repeat].id);
+    [[nodiscard]] bool counts(Number number, Answer const& answer) const {
+        CaseStatus const status{.id = cases_[number / options_.repeat].id,
+                                .verdict = answer.judgement.verdict,
+                                .is_optional = !asked(number).convention().empty(),
+                                .has_error = answer.what && std::holds_alternative<Refused>(*answer.what),
+                                .fails_deliveries = answer.judgement.fails_deliveries};
+        if (status.is_optional && !options_.requires_optional && !is_fault(status.verdict)) return false;
+        return options_.fails_list ? options_.fails_list(status) : is_failure(status.verdict);
     }
 
     std::span<SelectedCase const> cases_;

@@ -13,7 +13,7 @@
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/results/report.hpp"
 #include "conformance/runner/suite_case.hpp"
-#include "conformance/verdicts/known_list.hpp"
+#include "conformance/verdicts/ratchet.hpp"
 
 namespace ssbroute::conformance {
 
@@ -26,13 +26,14 @@ struct RunOptions {
     std::size_t repeat = 1;
     /// What the cases are judged under, for the report.
     PartialProfile declared;
-    /// The run ends after so many failures, of cases that are not among `known`.
+    /// The run ends after so many failures, or with a list, answers that fail it.
     std::optional<std::size_t> most_failures;
     ListedVerdicts known;
     bool requires_optional = false;
     delivery::Timing timing = {};
     /// An unsupported case fails the run, unless it is known.
     bool is_strict = true;
+    FailsList fails_list = {};
 
     [[nodiscard]] Conventions conventions() const { return conventions_required_if(requires_optional); }
 };

@@ -241,3 +241,24 @@ sent=$(step shop '"send", "address": "TCP://store:4022"')
     run -0 conform --timelines --cases own.jsonl --impl "$loses" --update-known known.txt
     grep -qx 'misdelivers own/one' known.txt
 }
+
+@test "timelines: --max-failures counts the answers that fail the list" {
+    shop_and_store ''
+    local case loses
+    case=$(<own.jsonl)
+    printf '%s\n' "$case" "${case/own\/one/own/two}" >own.jsonl
+    loses=$(always "{\"history\": [$(step shop '"delay"')]}")
+    list() { printf '%s\n' "complete timelines edition $1" "$2 own/one" "$2 own/two" >known.txt; }
+    list 10 violates
+    run -1 conform --timelines --cases own.jsonl --impl "$loses" --known known.txt --max-failures 1
+    shows 'misdelivers own/one'
+    shows_not 'own/two'
+    list 9 violates
+    run -0 conform --timelines --cases own.jsonl --impl "$loses" --known known.txt --max-failures 1
+    list 10 misdelivers
+    run -0 conform --timelines --cases own.jsonl --impl "$loses" --known known.txt --max-failures 1
+    echo 'complete timelines edition 10' >known.txt
+    run -1 conform --timelines --cases own.jsonl --impl "$(always '{"unsupported": "no"}')" --known known.txt --max-failures 1
+    shows 'add `unsupported own/one`'
+    shows_not 'own/two'
+}

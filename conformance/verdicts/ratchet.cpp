@@ -73,6 +73,28 @@ private:
     std::vector<std::string> unsupported_patterns_;
 };
 
+// Decides whether a case needs a line that the list lacks.
+struct Unlisted {
+    RunStatus const& run;
+    KnownFailures const& known;
+    EditionOf edition;
+    Entries entries{known.failures, run.suite, known.edition(run.suite)};
+
+    [[nodiscard]] bool is_new(CaseStatus const& one) const {
+        return known.complete.contains(run.suite) && !entries.names(one.id) &&
+               edition(std::string(one.id)) > known.edition(run.suite);
+    }
+    [[nodiscard]] bool is_excused_as_new(CaseStatus const& one) const {
+        return one.verdict == Verdict::unsupported && run.is_required(one) && is_new(one);
+    }
+    [[nodiscard]] bool fails(CaseStatus const& one) const {
+        if (entries.cover(one)) return false;
+        if (one.is_tolerated())
+            return known.edition(run.suite) >= first_edition_listing_tolerated && !is_new(one);
+        return !is_excused_as_new(one) && run.tallied(one).fails(run.is_strict);
+    }
+};
+
 AnswerComparison compare_listed_answers(RunStatus const& run, KnownFailures const& known,
                                         Entries const& entries, NamesMissingCase const& is_missing) {
     return compare_answers(
@@ -218,16 +240,12 @@ void report_answers(AnswerComparison const& answers, std::string const& file, Li
 
 ListComparison compare_with_list(RunStatus const& run, KnownFailures const& known,
                                  NamesMissingCase const& is_missing, EditionOf const& edition) {
-    auto const listed_edition = known.edition(run.suite);
-    Entries const entries(known.failures, run.suite, listed_edition);
-    bool const lists_tolerated = listed_edition >= first_edition_listing_tolerated;
-    auto const is_new = [&](CaseStatus const& one) {
-        return known.complete.contains(run.suite) && !entries.names(one.id) &&
-               edition(std::string(one.id)) > listed_edition;
-    };
+    Unlisted const unlisted{run, known, edition};
+    auto const& entries = unlisted.entries;
     auto const answers = compare_listed_answers(run, known, entries, is_missing);
-    LineChecker const checker(run, answers, is_missing, listed_edition, run.is_strict,
-                              [&](CaseStatus const& one) { return !is_new(one) && run.is_required(one); });
+    LineChecker const checker(
+        run, answers, is_missing, known.edition(run.suite), run.is_strict,
+        [&](CaseStatus const& one) { return !unlisted.is_new(one) && run.is_required(one); });
 
     ListComparison result;
     report_answers(answers, known.file, result);
@@ -237,10 +255,12 @@ ListComparison compare_with_list(RunStatus const& run, KnownFailures const& know
 
     // One new line for a golden case is enough for the cases derived from it.
     Entries proposed;
-    auto const propose = [&](CaseStatus const& one, std::string_view problem) {
+    auto const propose = [&](CaseStatus const& one) {
         // A case that is listed with another verdict is reported above.
         if (entries.names(one.id) || proposed.cover(one)) return;
         proposed.add(one);
+        std::string_view problem = "failure";
+        if (one.is_tolerated()) problem = one.has_error ? "tolerated error" : "tolerated drop";
         result.changes.push_back(
             fmt::format("{}: add `{}`, or fix the {}", known.file, case_line(one), problem));
     };
@@ -249,18 +269,14 @@ ListComparison compare_with_list(RunStatus const& run, KnownFailures const& know
         auto& excuse = result.known.emplace_back(Known::no);
         if (!one.was_asked) continue;
         // A merge of shards can overrule the case.
-        if (entries.cover(one) || may_be_overruled(run, one, entries.verdict_of(one), answers)) {
+        if (entries.cover(one) || may_be_overruled(run, one, entries.verdict_of(one), answers))
             excuse = Known::yes;
-        } else if (one.is_tolerated()) {
-            if (lists_tolerated && !is_new(one))
-                propose(one, one.has_error ? "tolerated error" : "tolerated drop");
-            else
-                unchecked.push_back(one.id);
-        } else if (one.verdict == Verdict::unsupported && run.is_required(one) && is_new(one)) {
+        else if (unlisted.fails(one))
+            propose(one);
+        else if (one.is_tolerated())
+            unchecked.push_back(one.id);
+        else if (unlisted.is_excused_as_new(one))
             excuse = Known::newer_than_list;
-        } else if (run.tallied(one).fails(run.is_strict)) {
-            propose(one, "failure");
-        }
     }
     if (!unchecked.empty())
         result.notes.push_back(fmt::format(
@@ -268,6 +284,12 @@ ListComparison compare_with_list(RunStatus const& run, KnownFailures const& know
             known.file, counted(unchecked.size(), "tolerated reply", "tolerated replies"),
             unchecked.front()));
     return result;
+}
+
+FailsList fails_list(RunStatus const& run, KnownFailures const& known, EditionOf const& edition) {
+    return [unlisted = Unlisted{run, known, edition}](CaseStatus const& one) {
+        return unlisted.fails(one) && !(one.listed() < unlisted.entries.verdict_of(one));
+    };
 }
 
 std::string updated_list(RunStatus const& run, KnownFailures const& known,

@@ -39,6 +39,12 @@ struct ListComparison {
 ListComparison compare_with_list(RunStatus const& run, KnownFailures const& known,
                                  NamesMissingCase const& is_missing, EditionOf const& edition);
 
+using FailsList = std::function<bool(CaseStatus const&)>;
+
+/// Tests one answer during a run. An answer that is better than its line does not fail the list yet, because
+/// the case is repeated. `run` gives the options. It and `known` must outlive the result.
+FailsList fails_list(RunStatus const& run, KnownFailures const& known, EditionOf const& edition);
+
 /// The text of the list for this run and the current edition. Comments, line endings and lines that still
 /// hold are kept.
 std::string updated_list(RunStatus const& run, KnownFailures const& known,

@@ -157,6 +157,12 @@ conformance::CaseIds built_in_ids(bool with_derived) {
     return all;
 }
 
+// A user's own cases belong to the first edition.
+std::size_t edition_of_case(std::string const& id) {
+    static auto const built_in = built_in_ids(false);
+    return built_in.contains(id) || conformance::is_derived(id) ? conformance::edition_of(id) : 1;
+}
+
 // --laws runs no cases, and so takes few options.
 std::optional<Error> option_without_laws(CLI::App const& command) {
     constexpr std::array<std::string_view, 6> accepted = {"--impl",   "--timeout",   "--profile",
@@ -407,6 +413,9 @@ ExitStatus Conform::run(std::vector<Case> const& corpus) const {
     auto const known = known_failures();
     if (!known) return stop(known.error());
     options->known = known->listed_verdicts();
+    // An update records the unsupported cases.
+    conformance::RunStatus const mode{suite(), is_strict() && known_to_update_.empty(), optional_};
+    if (!known->file.empty()) options->fails_list = conformance::fails_list(mode, *known, edition_of_case);
 
     std::vector<conformance::SelectedCase> cases;
     cases.reserve(places.size());
@@ -492,9 +501,6 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
                     [](auto const& failure) { return conformance::may_match_derived(failure.cases); });
     auto const built_in = built_in_ids(may_list_derived && !has_derived);
     existing.insert(built_in.begin(), built_in.end());
-    auto const edition = [&](std::string const& id) -> std::size_t {
-        return built_in.contains(id) || conformance::is_derived(id) ? conformance::edition_of(id) : 1;
-    };
     // A listed case may not have been repeated often enough to fail.
     if (!known_to_update_.empty() && is_interrupted()) report.ending = conformance::Ending::interrupted;
     if (auto const tally = tally_of(report); !known_to_update_.empty() && !tally.is_sound()) {
@@ -508,7 +514,7 @@ Expected<void> Conform::apply_known(Report& report, conformance::CaseIds existin
         });
     }
     if (!known) return tl::unexpected(known.error());
-    conformance::apply(*known, existing, edition, report);
+    conformance::apply(*known, existing, edition_of_case, report);
     return {};
 }
 
