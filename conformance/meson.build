@@ -23,6 +23,7 @@ if not whole
 endif
 
 subdir('generation/timelines')
+subdir('replay')
 error_cases = files('runner/error_cases.json')
 conformance_library = static_library(
     'ssbroute-conformance',
@@ -75,14 +76,15 @@ conformance_library = static_library(
         'runner/suite_case.cpp',
         'runner/suite_timelines.cpp',
         'timelines/adapted_timeline.cpp',
+        'timelines/derived_timelines.cpp',
         'timelines/history_hints.cpp',
         'timelines/timeline_verdict.cpp',
     ),
-    dependencies: [deduplication_dep, formats_dep, picture_dep, pugixml, dependency('threads'), generation_dep, system_dep],
+    dependencies: [formats_dep, picture_dep, pugixml, dependency('threads'), replay_dep, system_dep],
 )
 conformance_dep = declare_dependency(
     link_with: conformance_library,
-    dependencies: [deduplication_dep, formats_dep, dependency('threads'), generation_dep, system_dep],
+    dependencies: [formats_dep, dependency('threads'), replay_dep, system_dep],
 )
 
 subdir('exhaustive')

@@ -14,7 +14,7 @@ constexpr bool is_derived(std::string_view case_id) {
     return case_id.starts_with(derived_prefix) && std::count(case_id.begin(), case_id.end(), '/') >= 3;
 }
 
-/// A derived timeline is a row of values, and has no golden case.
+/// A derived timeline is a row or a replay. No line for a golden case covers it.
 constexpr bool is_derived_timeline(std::string_view case_id) {
     return case_id.starts_with("derived/timelines/");
 }

@@ -44,7 +44,7 @@ std::size_t last_released_edition() { return released_ids().last(); }
 std::size_t edition_of(std::string_view case_id) {
     auto const& released = released_ids();
     // Derived timelines are listed one by one, so an edition can add a row that has no new value.
-    // No edition lists the other valid rows.
+    // No edition lists the other valid ids.
     if (is_derived_timeline(case_id)) return std::min(released.edition(case_id), current_edition);
     auto edition = released.edition(original_of(case_id));
     for (auto const transformation : transformations_of(case_id))

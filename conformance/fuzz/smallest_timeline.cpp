@@ -8,12 +8,15 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
 
+#include "conformance/derived/derived_id.hpp"
 #include "conformance/fuzz/subjects.hpp"
+#include "conformance/replay/failed_decision.hpp"
+#include "conformance/replay/replays.hpp"
+#include "conformance/timelines/derived_timelines.hpp"
 #include "delivery/timeline/observation_words.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
 
@@ -119,8 +122,9 @@ std::vector<std::string> step_notes(FailingTimeline const& failure) {
     std::set<std::string> seen;
     for (auto const& one : steps) {
         auto const words = fmt::format("{} {}: {}", one.instance, one.message, step_in_words(one));
-        bool const is_named =
-            failure.judgement.explanation.find(" " + one.message + ":") != std::string::npos;
+        auto const& cited = failure.judgement.cited_steps;
+        bool const is_named = std::any_of(cited.begin(), cited.end(),
+                                          [&](auto const& step) { return step.message == one.message; });
         if (!is_long || (is_named && (seen.insert(words).second || &one == &steps.back())))
             notes.push_back(fmt::format("  {} {}", one.at.text(), words));
     }
@@ -148,20 +152,16 @@ void remove_empty_members(formats::OrderedJson& value) {
 
 void find_smallest_timeline(Summary& summary, Report const& report, RunOptions const& options,
                             Stop const& stop, std::function<void(Progress const&)> const& watch) {
-    namespace rows = generation::rows;
     CaseReport const* original = nullptr;
-    rows::Row row;
-    std::tuple<Rank, rows::Load, std::size_t> smallest;
+    std::pair<Rank, std::size_t> smallest;
     for (auto const& one : report.cases) {
         // Each experiment with a timeout could take as long again.
-        if (!fails_a_rule(report, one) || one.verdict == Verdict::timeout) continue;
-        auto const found = rows::row_with_id(one.id);
-        if (!found) continue;
-        std::tuple const size(rank_of(one), std::max(found->load, rows::Load::few),
-                              one.question["events"].size());
+        if (!fails_a_rule(report, one) || one.verdict == Verdict::timeout || !is_derived_timeline(one.id))
+            continue;
+        std::pair size(rank_of(one), std::size_t{0});
+        for (auto const& event : one.question["events"]) size.second += event.value("count", std::size_t{1});
         if (original != nullptr && smallest <= size) continue;
         original = &one;
-        row = *found;
         smallest = size;
     }
     if (original == nullptr) return;
@@ -175,21 +175,21 @@ void find_smallest_timeline(Summary& summary, Report const& report, RunOptions c
                         original->id));
     };
 
-    auto const of_row = [&](rows::Row const& one) {
-        return FuzzedTimeline::of_row(0, {one}, report.implementation.parameters, options.timing);
+    auto const with_id = [&](std::string const& id) {
+        return FuzzedTimeline::derived(id, report.implementation.parameters, options.timing);
     };
     TimelineShrinker shrinker(*original, options, stop, watch);
-    // One bug can break several rules, but a simpler row with another rule could also be a known failure.
+    // One bug can break several rules, but a simpler timeline with another rule could also be a known
+    // failure.
     if (!options.known.empty()) shrinker.rule = original->violated_rule;
-    auto failure = shrinker.ask(of_row(row));
+    auto failure = shrinker.ask(with_id(original->id));
     if (!failure) return report_no_recurrence();
     shrinker.shrink(*failure, [&](FuzzedTimeline const& timeline) {
         std::vector<FuzzedTimeline> variants;
-        for (auto const& one : rows::simpler(timeline.origin->row)) variants.push_back(of_row(one));
+        for (auto const& one : simpler_timeline_ids(timeline.id)) variants.push_back(with_id(one));
         return variants;
     });
-    auto const id = id_of(failure->asked.origin->row);
-    failure->asked.origin.reset();
+    auto const id = failure->asked.id;
     shrinker.rule = failure->judgement.violated_rule;
     shrinker.shrink(*failure, [](FuzzedTimeline const& timeline) { return timeline.simpler(); });
     // The variants shared a process, so the result could depend on the earlier ones.
@@ -200,7 +200,13 @@ void find_smallest_timeline(Summary& summary, Report const& report, RunOptions c
     SmallestFailure result{original->id, formats::write_timeline(failure->asked.timeline),
                            failure->judgement.explanation, true, step_notes(*failure)};
     remove_empty_members(result.scenario);
-    result.notes.push_back("The simplest failing row, which --filter accepts: " + id);
+    bool const is_replay = replays::Replay::with_id(id).has_value();
+    result.notes.push_back(
+        fmt::format("The simplest failing {}, which --filter accepts: {}", is_replay ? "replay" : "row", id));
+    if (auto const& cited = failure->judgement.cited_steps; is_replay && !cited.empty())
+        result.decision =
+            replays::failed_decision_text(failure->asked.timeline, failure->steps, cited.front(),
+                                          profile_of(summary.profile.followed(options.declared).answers));
     summary.smallest_failure = std::move(result);
 }
 

@@ -8,8 +8,8 @@
 
 namespace ssbroute::conformance {
 
-/// Takes the smallest derived timeline that fails the run, and finds the simplest row that fails
-/// too. Then shrinks that row's timeline as `fuzz` does, for a limited time. Changes no verdict.
+/// Takes the smallest derived timeline that fails the run, and finds the simplest row or replay that
+/// fails too. Then shrinks its timeline as `fuzz` does, for a limited time. Changes no verdict.
 ///
 /// Sets the summary's smallest failure, or adds a hint if the failure does not recur in a new process.
 void find_smallest_timeline(Summary& summary, Report const& report, RunOptions const& options,

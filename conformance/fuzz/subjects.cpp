@@ -5,8 +5,8 @@
 
 #include "conformance/derived/request_json.hpp"
 #include "conformance/generation/drawing.hpp"
-#include "conformance/runner/suite_timelines.hpp"
 #include "conformance/timelines/adapted_timeline.hpp"
+#include "conformance/timelines/derived_timelines.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "formats/json/timelines/timeline_json.hpp"
 #include "text/phrases.hpp"
@@ -87,6 +87,13 @@ FuzzedTimeline FuzzedTimeline::of_row(std::uint64_t seed, generation::PacedRow o
     origin.pace.longest_wait = longest_wait_for(parameters, timing);
     auto built = adapted_to(timeline_of(origin.row, origin.pace), parameters, timing);
     return {seed, std::move(built), timing, std::move(origin), parameters};
+}
+
+FuzzedTimeline FuzzedTimeline::derived(std::string const& id, DeclaredParameters const& parameters,
+                                       delivery::Timing timing) {
+    auto built = derived_timeline(id, longest_wait_for(parameters, timing)).timeline;
+    return {
+        .seed = 0, .timeline = adapted_to(std::move(built), parameters, timing), .timing = timing, .id = id};
 }
 
 std::string FuzzedTimeline::question() const { return formats::to_line(formats::write_timeline(timeline)); }

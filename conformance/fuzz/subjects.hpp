@@ -43,7 +43,11 @@ struct FuzzedTimeline {
     /// The row of the timeline, until shrinking changes the timeline itself.
     std::optional<generation::PacedRow> origin = std::nullopt;
     DeclaredParameters parameters = {};
+    /// Only a derived timeline has one.
+    std::string id = {};
 
+    static FuzzedTimeline derived(std::string const& id, DeclaredParameters const& parameters,
+                                  delivery::Timing timing);
     static FuzzedTimeline draw(std::uint64_t seed, DeclaredParameters const& parameters,
                                delivery::Timing timing);
     static FuzzedTimeline of_row(std::uint64_t seed, generation::PacedRow origin,

@@ -84,6 +84,7 @@ std::string smallest_failure_section(Report const& report, Summary const& summar
         "<h2>Smallest failing {}</h2>\n<p>{} {}</p>\n<pre>{}</pre>\n<p><strong>{}</strong></p>\n",
         id(report.suite), example->is_reduced ? "Reduced from" : "From", link_to(example->case_id),
         escaped(scenario_text(example->scenario)), escaped(example->explanation));
+    if (!example->decision.empty()) text += fmt::format("<pre>{}</pre>\n", escaped(example->decision));
     auto const steps = expected_steps(example->scenario, report.declared, example->replied);
     if (!steps.mistake.empty()) text += fmt::format("<p>{}</p>\n", escaped(steps.mistake));
     for (auto const& note : example->notes) text += fmt::format("<p>{}</p>\n", escaped(note));

@@ -2,7 +2,7 @@
 
 #include <cstddef>
 
-#include "conformance/generation/timelines/rows.hpp"
+#include "conformance/timelines/derived_timelines.hpp"
 
 namespace ssbroute::conformance {
 namespace {
@@ -20,10 +20,10 @@ CaseStatus status_of_case(CaseReport const& one) {
     return status;
 }
 
-// Every valid row exists, even if the suite does not list it.
+// Every valid derived timeline exists, even if the suite does not list it.
 NamesMissingCase missing_from(CaseIds const& existing) {
     return [&existing](KnownFailure const& line) {
-        return line.is_missing_from(existing) && !generation::rows::row_with_id(line.cases);
+        return line.is_missing_from(existing) && !names_derived_timeline(line.cases);
     };
 }
 

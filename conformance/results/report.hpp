@@ -199,6 +199,8 @@ struct SmallestFailure {
     std::vector<Outcome> replied = {};
     /// As in CaseReport. The expected steps would lead to the rejected answer.
     bool is_only_inconsistent = false;
+    /// For a replay, several lines on the routing decision that went wrong.
+    std::string decision = {};
 };
 
 /// Why cases are unsupported.

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "conformance/review/passages.hpp"
-#include "conformance/runner/suite_timelines.hpp"
 #include "conformance/timelines/adapted_timeline.hpp"
+#include "conformance/timelines/derived_timelines.hpp"
 #include "conformance/timelines/timeline_verdict.hpp"
 #include "conformance/verdicts/outcome_text.hpp"
 #include "formats/json/answer_json.hpp"
@@ -144,18 +144,19 @@ TimelineCase::TimelineCase(formats::GoldenTimeline golden, PartialProfile declar
       timing_(timing),
       stop_(&never_stopped) {}
 
-TimelineCase::TimelineCase(generation::rows::Row const& row, PartialProfile declared, Conventions conventions,
+TimelineCase::TimelineCase(std::string const& derived_id, PartialProfile declared, Conventions conventions,
                            delivery::Timing timing)
-    : TimelineCase(derived_timeline(row, {longest_wait_for({}, timing)}), declared, conventions, timing) {
-    row_ = row;
+    : TimelineCase(derived_timeline(derived_id, longest_wait_for({}, timing)), declared, conventions,
+                   timing) {
+    is_derived_ = true;
 }
 
 void TimelineCase::adapt_to(DeclaredParameters const& parameters, Stop const& stop) {
     stop_ = &stop;
     if (parameters == parameters_) return;
     if (auto const wait = longest_wait_for(parameters, timing_);
-        row_ && wait != longest_wait_for(parameters_, timing_))
-        original_ = derived_timeline(*row_, {wait});
+        is_derived_ && wait != longest_wait_for(parameters_, timing_))
+        original_ = derived_timeline(original_.id, wait);
     parameters_ = parameters;
     golden_ = under(declared_, adapted(original_, parameters, timing_));
 }

@@ -8,7 +8,6 @@
 
 #include "conformance/derived/request_json.hpp"
 #include "conformance/generation/conventions.hpp"
-#include "conformance/generation/timelines/rows.hpp"
 #include "conformance/protocol/implementation.hpp"
 #include "conformance/protocol/reply.hpp"
 #include "conformance/results/report.hpp"
@@ -104,7 +103,7 @@ public:
     TimelineCase(formats::GoldenTimeline golden, PartialProfile declared,
                  Conventions conventions = Conventions::optional, delivery::Timing timing = {});
     /// A derived timeline, which is built again for the declared parameters.
-    TimelineCase(generation::rows::Row const& row, PartialProfile declared, Conventions conventions,
+    TimelineCase(std::string const& derived_id, PartialProfile declared, Conventions conventions,
                  delivery::Timing timing);
 
     void adapt_to(DeclaredParameters const& parameters, Stop const& stop) override;
@@ -121,7 +120,7 @@ public:
     [[nodiscard]] bool needs_profile(Response const& response, Verdict verdict) const override;
 
 private:
-    std::optional<generation::rows::Row> row_;
+    bool is_derived_ = false;
     formats::GoldenTimeline original_;
     DeclaredParameters parameters_;
     formats::GoldenTimeline golden_;  // with those parameters, under the declared readings

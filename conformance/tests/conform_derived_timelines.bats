@@ -6,12 +6,13 @@ load conform
 broker="python3 ${root@Q}/conformance/implementations/python/broker.py"
 flawed="python3 ${here@Q}/test_implementations/flawed_broker.py"
 rows=derived/timelines
+example=$rows/replay/examples/2-network-route-to-a-specific-service/outgoing-order-parts
 own_timers='{"acknowledgements": "at-once", "resend_after": [7, 200], "match_again_after": 20}'
 
-@test "a bare run has the golden timelines and then the listed rows" {
+@test "a bare run has the golden timelines and then the listed rows and replays" {
     conform --timelines --list --no-derived >golden.txt
     run -1 grep derived/ golden.txt
-    diff <(conform --timelines --list) <(cat golden.txt "$root/conformance/generation/timelines/rows.txt")
+    diff <(conform --timelines --list) <(cat golden.txt "$root/conformance/generation/timelines/rows.txt" "$root/conformance/replay/replays.txt")
     run -0 conform --timelines --list --filter DYNAMIC-1
     shows "^$rows/requesting/"
     shows_not "^$rows/idle/"
@@ -21,6 +22,9 @@ own_timers='{"acknowledgements": "at-once", "resend_after": [7, 200], "match_aga
     local word
     for word in $(cut -d/ -f3- "$root/conformance/generation/timelines/rows.txt" | sed -E 's/then-//; s/-at-(sender|receiver|neighbors)|[/+]/ \1 /g' | tr ' ' '\n' | sort -u); do
         grep -qF -e "\`$word\`" -e "\`${word%-at-forwarder}\`" "$root/conformance/timelines.md" || { echo "missing: $word"; return 1; }
+    done
+    for word in $(sed 's|.*/||' "$root/conformance/replay/replays.txt" | tr + '\n' | sed -E 's/^(route|database|identifier)[0-9]+-//' | sort -u); do
+        grep -qE "[\`-]$word\`" "$root/conformance/timelines.md" || { echo "missing: $word"; return 1; }
     done
 }
 
@@ -46,6 +50,28 @@ own_timers='{"acknowledgements": "at-once", "resend_after": [7, 200], "match_aga
     run -0 "$SSBROUTE" simulate --case "$id"
     shows 'w is down'
     run -2 conform --timelines --filter "$rows/idle/failover-at-sender" --impl "$broker"
+}
+
+@test "the id of an unlisted replay works in filters, simulate, cases and lists" {
+    local id=$example/long-name+plain+route2-local+name-case
+    run -1 grep -x "$id" "$root/conformance/replay/replays.txt"
+    run -0 conform --timelines --filter "$id" --impl "$broker"
+    shows ' 1 case, 1 conforms$'
+    run -0 "$SSBROUTE" simulate --case "$id"
+    shows 'OrderPartsRoute .* leads to LOCAL now'
+    "$SSBROUTE" cases --timelines --derived --filter "$id" >cases.jsonl
+    run -1 conform --timelines --cases cases.jsonl --impl "$broker --deviate cache-folds-case"
+    printf '%s\n' 'complete timelines edition 11' "violates $id" "violates $example/route9-local" >known.txt
+    run -1 conform --timelines --filter 'timelines/order/*' --impl "$broker" --known known.txt
+    shows 'route9-local.: there is no such case'
+    shows_not 'name-case'
+    run -2 conform --timelines --filter "$example/route9-local" --impl "$broker"
+}
+
+@test "the failure of a replay begins with the routing decision" {
+    run -1 conform --timelines --filter "$example/plain+route2-extended+name-space+name-case" --impl "$broker --deviate cache-folds-case"
+    [[ $(head -n 20 <<<"$output") == *"m2, from"*"to 'OrderParts'"*MATCH-2*'The routes of'*OrderPartsRoute*"m1 is sent"*"to 'oRDERpARTS'"* ]]
+    shows "simplest failing replay.*: $example/name-case$"
 }
 
 @test "they catch bugs of size, overlap, locality and activity, also with declared timers" {

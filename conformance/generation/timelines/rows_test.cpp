@@ -156,7 +156,11 @@ TEST_F(Covering, EachPairOfCoreValuesOccurs) {
 TEST_F(Covering, EachStateMeetsLongFaultsAndLargeLoads) {
     require({{"long"}, states, directions});
     require({{"crowd", "burst"}, table(0)});
-    require({{"burst"}, {"unreachable"}, at("sender", {"restart", "crash-failover", "move"})});
+    // A burst fills the send window. No valid row has one in a loop.
+    require({{"burst"},
+             {"unreachable"},
+             at("sender",
+                joined(stops, {"link-down", "new-broker", "route-dropped", "route-expired", "misrouted"}))});
     require({{"burst"}, {"out-of-order"}, at("receiver", {"restart", "crash-failover", "move"})});
 }
 

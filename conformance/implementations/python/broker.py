@@ -17,6 +17,7 @@ import conversations
 import router
 from variants.broker_deviations import DEVIATIONS
 from variants.broker_variations import SLOW_NETWORK_VARIATIONS, VARIATIONS, random_variations
+from variants.route_cache import CACHE_BUGS
 from network import Json
 
 IMPLEMENTATION, VERSION = "python broker", "1.0"
@@ -37,7 +38,7 @@ def play(timeline: Json, options: argparse.Namespace) -> list[Json]:
         timeline = with_own_parameters(timeline, options.parameters)
     names = options.vary + (random_variations(options.seed, timeline) if options.vary_randomly else [])
     variations = [change for name, change in (VARIATIONS | SLOW_NETWORK_VARIATIONS).items() if name in names]
-    for change in [*variations, *(DEVIATIONS[name].change for name in options.deviate)]:
+    for change in [*variations, *(CACHE_BUGS.get(name) or DEVIATIONS[name].change for name in options.deviate)]:
         broker = change.applied_to(broker)
     history = broker(timeline, options.profile, router.picker(options.pick, options.seed, timeline)).run()
     return [step for step in history if step["what"] == "deliver"] if options.deliveries_only else history
@@ -68,7 +69,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--vary", action="append", default=[], choices=VARIATIONS | SLOW_NETWORK_VARIATIONS, metavar="NAME",
                         help="apply a permitted variation")
     parser.add_argument("--vary-randomly", action="store_true", help="apply one or more random variations to each timeline")
-    parser.add_argument("--deviate", action="append", default=[], choices=DEVIATIONS, metavar="NAME", help="plant a bug")
+    parser.add_argument("--deviate", action="append", default=[], choices=[*DEVIATIONS, *CACHE_BUGS], metavar="NAME", help="plant a bug")
     parser.add_argument("--list-variations", action="store_true", help="print the permitted variations and exit")
     parser.add_argument("--list-deviations", action="store_true", help="print the bugs and exit")
     parser.set_defaults(answer="outcome")
@@ -90,6 +91,8 @@ def main() -> None:
     elif options.list_deviations:
         for name, deviation in DEVIATIONS.items():
             print(json.dumps({"name": name, "rules": deviation.rules, "what": deviation.change.what}))
+        for name, change in CACHE_BUGS.items():
+            print(json.dumps({"name": name, "rules": [], "what": change.what}))
     else:
         for line in sys.stdin.buffer:
             if line.strip():

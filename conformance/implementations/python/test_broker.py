@@ -11,6 +11,7 @@ from pathlib import Path
 import conversations
 from variants.broker_deviations import DEVIATIONS
 from variants.broker_variations import VARIATIONS
+from variants.route_cache import CACHE_BUGS
 
 BROKER = [sys.executable, str(Path(__file__).resolve().with_name("broker.py"))]
 
@@ -21,6 +22,10 @@ VISIBLE_TO_APPLICATIONS = [
     "held-messages-lost-at-restart", "matches-again-only-once", "routes-never-expire", "forwards-when-disabled",
     "sender-ignores-lifetime", "never-retries-the-mirror", "never-retries-the-principal",
 ]
+
+REPLAYS = ["--filter", "derived/timelines/replay/*"]
+# Deliveries cannot show which route a pinned message took.
+CACHE_BUGS_THAT_NEED_STEPS = {"cache-ignores-pin"}
 
 OWN_PARAMETERS = ["--parameters", '{"acknowledgements": "at-once", "resend_after": [4, 8, 16, 32, 64], "match_again_after": 60}']
 # With these parameters, the golden timelines miss each of these bugs, and the derived timelines of a state catch it.
@@ -135,6 +140,12 @@ class PermittedBrokersOnDerivedTimelines(unittest.TestCase):
             with self.subTest(name):
                 self.assert_passes(["--vary", name], f"{number}/{len(VARIATIONS)}")
 
+    def test_a_route_cache_conforms_on_every_replay_at_both_levels(self):
+        for level in ([], ["--deliveries-only"]):
+            with self.subTest(level=level):
+                status, report = conform(["--vary", "caches-routes", "--pick", "random", *level], *REPLAYS, derived=True)
+                self.assertEqual((status, cases_without(report, "conforms")), (0, []))
+
     def test_a_broker_with_production_bounds_conforms_on_bursts_at_both_levels(self):
         bounds = ["--vary", "send-window", "--vary", "bounded-forwarder", "--vary", "backs-off", "--vary", "acknowledges-together"]
         for level in ([], ["--deliveries-only"]):
@@ -213,6 +224,13 @@ class PlantedBugs(unittest.TestCase):
                 selection = ["--filter", f"derived/timelines/{state}/*"] if state else []
                 _, report = conform([*OWN_PARAMETERS, "--deviate", name], "--max-failures", "2", *selection, derived=bool(state))
                 self.assertTrue(any(case.get("violated_rule") for case in report["cases"]))
+
+    def test_the_replays_catch_each_cache_bug(self):
+        for name in CACHE_BUGS:
+            for level in [[]] if name in CACHE_BUGS_THAT_NEED_STEPS else [[], ["--deliveries-only"]]:
+                with self.subTest(name, level=level):
+                    status, report = conform(["--deviate", name, *level], *REPLAYS, "--max-failures", "1", derived=True)
+                    self.assertEqual((status, report["summary"]["violates"] > 0), (1, True))
 
     def test_a_long_network_timeout_does_not_hide_lost_messages(self):
         for name in ("never-resends", "queue-lost-at-failover"):

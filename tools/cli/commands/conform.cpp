@@ -15,7 +15,6 @@
 #include <tuple>
 #include <type_traits>
 #include <utility>
-#include <variant>
 
 #include "cli/bundled.hpp"
 #include "cli/commands/conform_laws.hpp"
@@ -118,13 +117,10 @@ std::unique_ptr<conformance::SuiteCase> suite_case(GoldenTimeline const& golden,
 
 std::unique_ptr<conformance::SuiteCase> suite_case(SuiteTimeline const& listed,
                                                    conformance::RunOptions const& options,
-                                                   ReportOptions const& /*reports*/) {
-    return std::visit(
-        [&](auto const& source) {
-            return std::make_unique<conformance::TimelineCase>(source, options.declared,
-                                                               options.conventions(), options.timing);
-        },
-        listed.source);
+                                                   ReportOptions const& reports) {
+    if (listed.golden) return suite_case(*listed.golden, options, reports);
+    return std::make_unique<conformance::TimelineCase>(listed.id, options.declared, options.conventions(),
+                                                       options.timing);
 }
 
 std::unique_ptr<conformance::SuiteCase> suite_case(ErrorCase const& input,

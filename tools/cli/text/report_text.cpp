@@ -94,6 +94,7 @@ std::string smallest_failure_text(Report const& report, Summary const& summary, 
                             example->is_reduced ? "reduced from" : "from", printable(example->case_id),
                             indented(conformance::scenario_text(example->scenario)),
                             style(printable(example->explanation), Style::bold));
+    if (!example->decision.empty()) text.insert(0, printable(example->decision) + "\n\n");
     auto const steps = expected_steps(example->scenario, report.declared, example->replied);
     if (!steps.mistake.empty()) text += fmt::format("    {}\n", visible(steps.mistake));
     for (auto const& note : example->notes) text += fmt::format("    {}\n", printable(note));

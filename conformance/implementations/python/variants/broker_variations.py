@@ -10,6 +10,7 @@ from dataclasses import replace
 from typing import Any, Callable
 
 from variants.broker_change import Change, Replacement, count, then, when
+from variants.route_cache import RouteCache, caching
 from conversations import Broker, Copy, Inbox, Message, Side
 from network import SECOND, Instant, Json, Route, read_instant, same_identifier, write_instant
 
@@ -331,6 +332,9 @@ VARIATIONS = {
                                        reject_second_target=when(lambda broker, *_: broker.profile["second-acknowledgement"] == "refused",
                                                                  lambda broker, _, copy, target, identifier:
                                                                  broker.log(copy, "refuse", identifier=identifier))),
+
+    # Routing
+    "caches-routes": caching(RouteCache),
 
     # Network
     "lossy-network": Change("A copy is lost if its link, its sender or its receiver fails within a second after it left.",
