@@ -190,10 +190,11 @@ std::string guard(Change const& change) {
                     "NOT EXISTS (SELECT * FROM sys.databases WHERE name = {} AND is_broker_enabled = 1)",
                     tsql_string(one.database));
             },
-            // A second run would discard the messages that were sent after the first.
+            // After an earlier run or another repair, this would discard the messages of a working broker.
             [](NewBroker const& one) {
                 return fmt::format(
-                    "EXISTS (SELECT * FROM sys.databases WHERE name = {} AND service_broker_guid = {})",
+                    "EXISTS (SELECT * FROM sys.databases WHERE name = {} AND service_broker_guid = {} "
+                    "AND is_broker_enabled = 0)",
                     tsql_string(one.database), identifier_literal(one.before));
             },
             [](CreateEndpoint const&) { return std::string(has_no_endpoint); },

@@ -491,15 +491,9 @@ std::vector<Diagnostic> check_availability(CheckedDialog const& dialog) {
             found.back().advice = fmt::format("Find out why before you set the database to {}.", option);
         };
         check(&DatabaseFacts::is_offline, "not online", "ONLINE");
-        if (auto const& facts = server.facts(site.database);
-            facts.is_still_restoring() && !is_known_to_be(facts.is_offline, true)) {
-            found.push_back(problem_at(
-                dialog.estate, Kind::database_unavailable, site, facts.place,
-                fmt::format("Database {} is restoring, so its broker is not running.", site.database)));
-            found.back().advice =
-                "Complete the restore. If the database is a standby, add an export of the server that has "
-                "the active copy.";
-        }
+        if (auto restoring = restoring_database(server, site.database);
+            restoring && !is_known_to_be(server.facts(site.database).is_offline, true))
+            found.push_back(std::move(*restoring));
         check(&DatabaseFacts::is_read_only, "read-only", "READ_WRITE");
         check(&DatabaseFacts::is_single_user, "in single-user mode", "MULTI_USER");
     }

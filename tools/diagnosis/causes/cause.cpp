@@ -201,6 +201,7 @@ void mention_live_routes(TripHop const& at, Diagnostic& cause) {
 
 // A server without an endpoint may never have been meant to send, as after a restore from production.
 void mention_local_service(TripHop const& at, Diagnostic& cause) {
+    auto const sender = at.first();  // after LOOP-1, `at` is the lookup in msdb
     for (auto const* database : at.estate.targets(at.hop.server).databases_with_service(at.service()))
         if (Site const site{at.hop.server, database->name};
             at.walk.intended.value_or(site) == site &&
@@ -209,7 +210,7 @@ void mention_local_service(TripHop const& at, Diagnostic& cause) {
                 "Service '{}' is on this server, in database {}, but route {} in {} leads away from it. If "
                 "the "
                 "messages are meant for that database, change or drop the route; they then need no endpoint.",
-                at.service().text(), site.database, at.lookup.route->name, at.table().database));
+                at.service().text(), site.database, sender.lookup.route->name, sender.table().database));
 }
 
 Diagnostic cause_by_ending(TripHop const& at) {

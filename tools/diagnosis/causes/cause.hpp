@@ -16,6 +16,9 @@ Diagnostic cause_of(TripHop const& at);
 /// Returns a warning that offers the route to that server.
 std::optional<Diagnostic> move_from_offline_database(TripHop const& at);
 
+/// An error if the database is restoring and is not a standby. It takes precedence over a disabled broker.
+std::optional<Diagnostic> restoring_database(Server const& server, std::string const& database);
+
 // Internal to this folder.
 
 /// Why the oracle delays or drops the message.

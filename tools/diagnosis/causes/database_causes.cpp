@@ -12,6 +12,7 @@ namespace ssbroute::diagnosis {
 namespace {
 
 Diagnostic disabled(TripHop const& at, Site const& site) {
+    if (auto found = restoring_database(at.server(), site.database)) return std::move(*found);
     auto message = fmt::format("Service Broker is disabled in database {}.", site.database);
     if (auto const* duplicate = duplicate_of(at.estate, site); duplicate != nullptr)
         message += fmt::format(" It has the same broker identifier as {}, as after a restore.",
@@ -38,6 +39,20 @@ std::optional<Site> local_copy(TripHop const& at) {
 }
 
 }  // namespace
+
+std::optional<Diagnostic> restoring_database(Server const& server, std::string const& database) {
+    if (!server.facts(database).is_still_restoring() || server.is_standby(database)) return std::nullopt;
+    return Diagnostic{
+        .kind = Kind::database_unavailable,
+        .severity = Severity::error,
+        .server = server.name,
+        .database = database,
+        .message = fmt::format("Database {} is restoring, so its broker is not running.", database),
+        .advice =
+            "Complete the restore. If the database is a standby, add an export of the server that has the "
+            "active copy.",
+        .place = server.facts(database).place};
+}
 
 // ENABLED-1 to ENABLED-3.
 MaybeCause disabled_broker(TripHop const& at) {

@@ -53,10 +53,9 @@ MaybeCause missing_local_service(TripHop const& at) {
                           [](Route const* route) { return !route->address.is_local(); });
         });
     auto const& endpoint = at.server().endpoint();
-    bool const is_local_only = at.conversation.is_waiting()
-                                   ? is_known_to_be(endpoint.exists, false)
-                                   : at.conversation.dialog.source == MessageSource::dialog &&
-                                         !endpoint.state && !at.server().port() && at.estate.size() == 1;
+    bool const is_local_only = is_known_to_be(endpoint.exists, false) ||
+                               (at.conversation.dialog.source == MessageSource::dialog && !endpoint.state &&
+                                !at.server().port() && at.estate.size() == 1);
     if (!is_local_only || at.identifier() || has_network_route) return std::nullopt;
     std::vector<std::string> offline;
     for (auto const& [name, facts] : at.server().background.facts.databases)

@@ -5,6 +5,7 @@
 #include <unordered_set>
 
 #include "diagnosis/assessment/dialog_checks.hpp"
+#include "diagnosis/causes/cause.hpp"
 #include "diagnosis/checks/checks.hpp"
 #include "diagnosis/estate/copies.hpp"
 #include "diagnosis/estate/destinations.hpp"
@@ -125,6 +126,10 @@ void check_brokers(Estate const& estate, ServerId id, Findings& findings) {
         if (database.broker == Broker::enabled || server.is_standby(database.name) ||
             !(is_needed || may_be_needed))
             continue;
+        if (auto restoring = restoring_database(server, database.name)) {
+            if (is_needed) findings.add(std::move(*restoring));
+            continue;
+        }
         auto& finding =
             findings.add(is_msdb ? Kind::disabled_msdb : Kind::disabled_broker, server, database.name,
                          fmt::format("Service Broker is disabled in database {}, so {}.", database.name,

@@ -51,6 +51,7 @@ command_tests += files(
     'tests/output_files.bats',
     'tests/partial_exports.bats',
     'tests/previews.bats',
+    'tests/restored_servers.bats',
     'tests/simulated_failures.bats',
     'tests/where.bats',
     'tests/where_verdicts.bats',

@@ -310,7 +310,8 @@ sql::Fix enable_broker(Estate const& estate, Site const& site) {
     return {.change = sql::NewBroker{site.database, *estate.database(site).service_broker_guid},
             .note =
                 "Warning: this discards all conversations and waiting messages of the database, and lets it "
-                "receive messages meant for the original. Routes to it need its new identifier.",
+                "receive messages meant for the original. Routes to it need its new identifier. If this "
+                "database is the original, disable the broker of the copy and enable this one instead.",
             .question = fmt::format("Should {} run as a separate broker from {}?", site_name(estate, site),
                                     site_name(estate, *duplicate))};
 }

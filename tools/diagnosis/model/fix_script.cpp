@@ -57,17 +57,20 @@ bool looks_up_endpoint(Change const& change) {
     return (start != nullptr && !start->endpoint) || (forward != nullptr && !forward->endpoint);
 }
 
-// Each change has its own USE, so uncommenting one never affects another.
+// Each change and each undo statement has its own USE, because it may be uncommented or run on its own.
 void write_change(Script& script, Change const& change, UtcTime now) {
-    auto const database = database_of(change);
-    script.use(database.empty() ? "master" : database);
+    auto const database = database_of(change).empty() ? "master" : database_of(change);
+    script.use(database);
     if (looks_up_endpoint(change))
         script.add_if(has_no_endpoint, "RAISERROR (N'This server has no Service Broker endpoint.', 16, 1);");
     script.add_if(guard(change), statement(change, now));
     auto const reverse = undo(change, now);
     if (reverse.empty()) return script.comment("This cannot be undone.");
     script.comment("Undo:");
-    script.commented_out([&] { script.add(reverse); });
+    script.commented_out([&] {
+        script.use(database);
+        script.add(reverse);
+    });
 }
 
 void write_step(Script& script, FixStep const& step, UtcTime now) {

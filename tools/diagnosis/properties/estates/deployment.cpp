@@ -64,6 +64,10 @@ Json export_server(Deployment const& deployment, std::size_t number, DeployedDat
          {"port", server.port},
          {"state_desc", server.is_endpoint_started ? "STARTED" : "STOPPED"},
          {"is_message_forwarding_enabled", server.forwarding == MessageForwarding::enabled}});
+    if (!server.has_endpoint) {
+        views["sys.service_broker_endpoints"].clear();
+        views["server_properties"].push_back({{"server_name", server.name}});
+    }
     for (auto const& database : deployment.databases)
         if (database.server == number || database.standby == number)
             export_database(database, number, &database == locked, views);

@@ -35,6 +35,8 @@ struct DeployedServer {
     int port = 0;
     bool is_endpoint_started = true;
     MessageForwarding forwarding = MessageForwarding::disabled;
+    /// If this is false, so is `is_endpoint_started`.
+    bool has_endpoint = true;
 };
 
 struct Deployment {

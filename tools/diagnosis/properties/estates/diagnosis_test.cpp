@@ -141,6 +141,35 @@ TEST(Estates, TheWalkAgreesWithTheSimulator) {
     }));
 }
 
+TEST(Estates, TheDefaultRouteIsNeverBlamedForLeadingAwayFromALocalService) {
+    EXPECT_TRUE(rc::check([] {
+        auto const found = diagnose_exports(with_unprepared_servers(arbitrary_deployment()));
+        auto diagnostics = diagnosis::lint(found.estate).findings;
+        auto const& causes = found.answers.at(0).diagnostics;
+        diagnostics.insert(diagnostics.end(), causes.begin(), causes.end());
+        for (auto const& one : diagnostics)
+            for (auto const& note : one.notes)
+                if (note.find("leads away") != std::string::npos)
+                    RC_ASSERT(note.find("AutoCreatedLocal") == std::string::npos);
+    }));
+}
+
+TEST(Estates, TheVerdictOnUnpreparedServersAgreesWithTheSimulator) {
+    EXPECT_TRUE(rc::check([] {
+        auto const deployment = with_unprepared_servers(healthy_deployment());
+        auto const found = diagnose_exports(deployment);
+        auto const findings = diagnosis::lint(found.estate).findings;
+        for (auto const& conversation : deployment.waiting) {
+            auto const verdict = verdict_on(conversation, found);
+            if (verdict == Verdict::cannot_tell) continue;
+            RC_ASSERT((verdict == Verdict::arrives) == simulate(deployment, conversation).works);
+            if (verdict == Verdict::blocked)
+                RC_ASSERT(diagnosis::any_of(findings,
+                                            [](auto const& one) { return one.severity == Severity::error; }));
+        }
+    }));
+}
+
 // The deployment after the DBA has accepted every fix.
 Deployment with_all_fixes(Deployment const& deployment, sql::FixPlan plan) {
     for (auto& step : plan.steps) step.fix.grade = sql::Grade::verified;

@@ -414,6 +414,31 @@ Deployment arbitrary_deployment() {
     return result;
 }
 
+Deployment with_unprepared_servers(Deployment deployment) {
+    for (auto& server : deployment.servers)
+        if (one_in(2)) server = {server.name, server.port, false, MessageForwarding::disabled, false};
+    for (auto& database : deployment.databases) {
+        if (database.name != "msdb") continue;
+        if (one_in(3)) database.routes.clear();
+        if (one_in(3)) database.broker = Broker::disabled;
+    }
+    if (one_in(3)) return deployment;
+    auto const& conversation = one_of(deployment.waiting);
+    auto const& [home, sender] = conversation.initiator;
+    auto const& server = deployment.servers[home];
+    for (auto& database : deployment.databases)
+        if (database.server == home && database.name == sender)
+            database.routes.push_back(
+                {"Home", conversation.to_service_name, {}, {}, address_of(server.name, server.port), {}});
+    if (!one_in(4))
+        deployment.databases.push_back({home,
+                                        "Restored",
+                                        guid_number(deployment.databases.size() + 1),
+                                        {default_route()},
+                                        {conversation.to_service_name}});
+    return deployment;
+}
+
 Omission some_omission(Deployment const& deployment) {
     switch (below(3)) {
         case 0: return {};

@@ -26,6 +26,10 @@ Deployment with_unrelated_databases(Deployment deployment);
 /// lead to any server or mirrored pair, their own included.
 Deployment arbitrary_deployment();
 
+/// Leaves some servers as a restore from production does: without an endpoint, with a disabled or empty msdb,
+/// or with a sender's route that now leads to their own address and a local copy of its target.
+Deployment with_unprepared_servers(Deployment deployment);
+
 /// Nothing, one server, or the contents of one database.
 Omission some_omission(Deployment const& deployment);
 
