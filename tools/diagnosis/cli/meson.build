@@ -52,6 +52,7 @@ command_tests += files(
     'tests/partial_exports.bats',
     'tests/previews.bats',
     'tests/restored_servers.bats',
+    'tests/secrets.bats',
     'tests/simulated_failures.bats',
     'tests/where.bats',
     'tests/where_verdicts.bats',

@@ -88,8 +88,10 @@ std::vector<std::string_view> first_lines(std::string_view text) {
     return result;
 }
 
+// Connection strings look like a table too, so the names end before any value.
 std::string names_of(std::vector<std::string> const& columns) {
-    return shortened(fmt::format("{}", fmt::join(columns, ", ")));
+    auto const names = fmt::format("{}", fmt::join(columns, ", "));
+    return shortened(names, std::min<std::size_t>(names.find_first_of("='"), 160));
 }
 
 std::string describe_markup(std::string_view text) {
@@ -185,7 +187,7 @@ std::string describe_text(std::string_view text, Tables const& tables) {
     if (has_rows(lines))
         return fmt::format("a table with the columns {}", names_of(values_of(lines.front())));
     if (begins_program(lines.front())) return "a program in another language; copy the T-SQL out of it";
-    return fmt::format("text that begins with '{}'", shortened(lines.front(), 60));
+    return "other text";  // it may be a password, so it is not quoted
 }
 
 }  // namespace ssbroute::formats

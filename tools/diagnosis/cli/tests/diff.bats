@@ -132,7 +132,7 @@ print(json.dumps({"instance": json.load(open("after.json"))["instances"][0]["ins
     { cat after.sql; echo "USE Sales IF @@SERVERNAME = 'A' DROP ROUTE OrderPartsRoute"; } >doubtful.sql
     diff_of after.sql doubtful.sql
     [ "$status" -eq 0 ]
-    contains "no differences" "    doubtful.sql: the effect of doubtful.sql:6 is not known" "IF @@SERVERNAME = 'A'"
+    contains "no differences" "    doubtful.sql: the effect of doubtful.sql:6 is not known" "IF @@SERVERNAME = ..."
     diff_of --json after.sql doubtful.sql
     [ "$(json "[(a['id'], a['database'], a['side']) for a in d['assumptions']]")" = "[('statement-not-evaluated', 'Sales', 'second')]" ]
 }

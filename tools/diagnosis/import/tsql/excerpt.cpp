@@ -58,10 +58,27 @@ std::string upper(std::string_view word) {
     return result;
 }
 
+// A binary string can be a password hash, and double quotes enclose a string if QUOTED_IDENTIFIER is off.
+bool begins_string(std::string_view text) {
+    constexpr std::array openings = {"'", "n'", "\"", "0x", "\u2018", "\u2019", "\u201C", "\u201D"};
+    auto const start = ascii::lower(text.substr(0, 3));
+    return std::any_of(openings.begin(), openings.end(), [&](auto one) { return start.starts_with(one); });
+}
+
+// The offset of the first string or comment. A bracket that does not close on its line may hide one.
+std::size_t end_of_code(std::string_view text) {
+    std::size_t end = 0;
+    for (auto rest = text; !rest.empty() && !begins_string(rest); rest = text.substr(end)) {
+        if (rest.starts_with("--") || rest.starts_with("/*")) break;
+        end += token_at(rest.substr(0, rest.find_first_of("\r\n", 1)), 0).size();
+    }
+    return end;
+}
+
 }  // namespace
 
 std::string excerpt(std::string_view text, std::size_t longest) {
-    auto cut = text.substr(0, longest);
+    auto cut = text.substr(0, end_of_code(text.substr(0, longest)));
     bool const is_cut = cut.size() < text.size();
     while (is_cut && !cut.empty() && is_continuation(text[cut.size()])) cut.remove_suffix(1);
     std::string result;
@@ -72,8 +89,9 @@ std::string excerpt(std::string_view text, std::size_t longest) {
         else if (!result.empty() && result.back() != ' ')
             result += ' ';
     }
-    while (!result.empty() && result.back() == ' ') result.pop_back();
-    return is_cut ? result + "..." : result;
+    if (is_cut) return result + "...";
+    if (result.ends_with(' ')) result.pop_back();
+    return result;
 }
 
 std::string_view token_at(std::string_view text, std::size_t offset) {
@@ -89,6 +107,10 @@ std::string_view token_at(std::string_view text, std::size_t offset) {
 std::string found_at(std::string_view text, std::size_t offset) {
     auto const token = token_at(text, offset);
     if (token.empty()) return "the end of the batch";
+    if (token.front() == '"') return "text in double quotes";
+    if (begins_string(text.substr(offset))) return "a string";
+    // If a quote is missing or not doubled, this is the content of the next string.
+    if (token.size() > 1 && offset > 0 && text[offset - 1] == '\'') return "text directly after a string";
     if (character_length(token) == token.size() && token.size() <= 4) {
         auto const code = code_point(token);
         if (!is_printed(code)) return fmt::format("U+{:04X}", code);

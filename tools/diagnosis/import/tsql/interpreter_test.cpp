@@ -580,7 +580,7 @@ TEST(RunScript, WhatDependsOnAnUnknownConditionIsNotExecuted) {
         "ELSE\n  CREATE ROUTE R WITH ADDRESS = 'TCP://b:1'\n");
     EXPECT_THAT(ran.routes("Sales"), IsEmpty());
     EXPECT_THAT(ran.said().back(),
-                AllOf(StartsWith("2:"), HasSubstr("note: not evaluated: IF @@SERVERNAME = 'A'")));
+                AllOf(StartsWith("2:"), HasSubstr("note: not evaluated: IF @@SERVERNAME = ...")));
 }
 
 TEST(RunScript, AnUnknownConditionThatDoesNotMatterIsNotTold) {
@@ -724,7 +724,7 @@ Texts doubts(std::string const& script) {
 TEST(RunScript, WhatWasNotEvaluatedMakesAnswersDoubtful) {
     EXPECT_THAT(doubts("IF (SELECT Environment FROM Settings) = 'TEST' DROP ROUTE AutoCreatedLocal"),
                 ElementsAre(AllOf(StartsWith("Sales: the effect of s.sql:2 is not known"),
-                                  HasSubstr("IF (SELECT Environment FROM Settings) = 'TEST'"))));
+                                  HasSubstr("IF (SELECT Environment FROM Settings) = ..."))));
     EXPECT_THAT(doubts("WHILE @@FETCH_STATUS = 0 BEGIN SET @s = 'DROP ROUTE ' + @name EXEC (@s) END"),
                 ElementsAre(HasSubstr("WHILE @@FETCH_STATUS = 0")));
     EXPECT_THAT(doubts("SELECT @command = name FROM sys.routes EXEC (@command)"), SizeIs(1));

@@ -269,7 +269,7 @@ TEST(MalformedRoute, IsToldWithPlaceAndExpectation) {
         ElementsAre("1:21 error CREATE ROUTE: expected SERVICE_NAME, BROKER_INSTANCE, LIFETIME, ADDRESS or "
                     "MIRROR_ADDRESS, found ADDRES"));
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH ADDRESS 'LOCAL'"),
-                ElementsAre("1:29 error CREATE ROUTE: expected '=', found 'LOCAL'"));
+                ElementsAre("1:29 error CREATE ROUTE: expected '=', found a string"));
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH ADDRESS = LOCAL"),
                 ElementsAre("1:31 error CREATE ROUTE: expected a string, found LOCAL"));
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH ADDRESS = 'LOCAL' SERVICE_NAME = 's'"),
@@ -278,7 +278,7 @@ TEST(MalformedRoute, IsToldWithPlaceAndExpectation) {
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH ADDRESS = 'LOCAL',"),
                 ElementsAre(HasSubstr("MIRROR_ADDRESS, found the end of the batch")));
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH LIFETIME = '60', ADDRESS = 'LOCAL'"),
-                ElementsAre("1:32 error CREATE ROUTE: expected a whole number, found '60'"));
+                ElementsAre("1:32 error CREATE ROUTE: expected a whole number, found a string"));
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH LIFETIME = -1, ADDRESS = 'LOCAL'"),
                 ElementsAre("1:32 error CREATE ROUTE: expected a whole number, found '-'"));
     EXPECT_THAT(reported_in("CREATE ROUTE r WITH LIFETIME = 1.5, ADDRESS = 'LOCAL'"),
@@ -556,15 +556,14 @@ TEST(Variables, AreOtherWhereTheyAreNotConstant) {
     EXPECT_EQ(assignments_in("SET @a = 'a' + CAST(@b AS nvarchar(10)) + 'c'"),
               "@a='a'+?CAST(@b AS nvarchar(10))+'c'");
     EXPECT_EQ(assignments_in("SET @a = (1 + 2) * 3 SET @b = ('x', 'y') SET @c = ((1) 2) 3"),
-              "@a=1+2+?* 3 @b=?'x', 'y' @c=1+?2+?3");
+              "@a=1+2+?* 3 @b=?... @c=1+?2+?3");
     EXPECT_EQ(assignments_in("SET @a = 5 * 2 SET @b = -1 SET @c = 'x' COLLATE Latin1_General_BIN"),
-              "@a=?5 * 2 @b=?-1 @c=?'x' COLLATE Latin1_General_BIN");
+              "@a=?5 * 2 @b=?-1 @c=?...");
     EXPECT_EQ(assignments_in("SET @a = @@SERVERNAME SET @b = CHAR(200) SET @c = NEWID()"),
               "@a=?@@SERVERNAME @b=?CHAR(200) @c=?NEWID()");
     EXPECT_EQ(assignments_in("SET @a = CASE WHEN 1 = 1 THEN 'x' ELSE 'y' END + 'z'"),
-              "@a=?CASE WHEN 1 = 1 THEN 'x' ELSE 'y' END+'z'");
-    EXPECT_EQ(assignments_in("SET @a = (SELECT 'x' FROM t) SET @a -= 1"),
-              "@a=?(SELECT 'x' FROM t) @a=?@a -= 1");
+              "@a=?CASE WHEN 1 = 1 THEN ...+'z'");
+    EXPECT_EQ(assignments_in("SET @a = (SELECT 'x' FROM t) SET @a -= 1"), "@a=?(SELECT ... @a=?@a -= 1");
     EXPECT_EQ(assignments_in("SELECT @a = 'x' FROM t WHERE b = 1"), "@a='x' per row");
     EXPECT_EQ(assignments_in("SELECT TOP (1) @a = name, @b = 'x' FROM sys.routes ORDER BY 1"),
               "@a=?name per row @b='x' per row");
@@ -844,15 +843,15 @@ TEST(ConditionOfIf, CombinesThem) {
 
 TEST(ConditionOfIf, IsUnknownWhereItIsAnythingElse) {
     EXPECT_EQ(condition_of("@a % 2 > 0"), "?@a % 2 > 0");
-    EXPECT_EQ(condition_of("TYPE_ID('x') IS NULL"), "?TYPE_ID('x') IS NULL");
+    EXPECT_EQ(condition_of("TYPE_ID('x') IS NULL"), "?TYPE_ID(...");
     EXPECT_EQ(condition_of("EXISTS (SELECT * FROM sys.tables WHERE name = 'x') AND @a = 1"),
-              "and(?EXISTS (SELECT * FROM sys.tables WHERE name = 'x'), @a = 1)");
+              "and(?EXISTS (SELECT * FROM sys.tables WHERE name = ..., @a = 1)");
     EXPECT_EQ(condition_of("EXISTS (SELECT * FROM sys.routes WHERE name = 'a' OR name = 'b')"),
-              "?EXISTS (SELECT * FROM sys.routes WHERE name = 'a' OR name =...");
+              "?EXISTS (SELECT * FROM sys.routes WHERE name = ...");
     EXPECT_EQ(condition_of("EXISTS (SELECT * FROM sys.routes WHERE name LIKE 'a%')"),
-              "?EXISTS (SELECT * FROM sys.routes WHERE name LIKE 'a%')");
+              "?EXISTS (SELECT * FROM sys.routes WHERE name LIKE ...");
     EXPECT_EQ(condition_of("EXISTS (SELECT * FROM routes WHERE name = 'a')"),
-              "?EXISTS (SELECT * FROM routes WHERE name = 'a')");
+              "?EXISTS (SELECT * FROM routes WHERE name = ...");
     EXPECT_EQ(condition_of("EXISTS (SELECT * FROM srv.msdb.sys.routes)"),
               "?EXISTS (SELECT * FROM srv.msdb.sys.routes)");
     EXPECT_EQ(condition_of("@a BETWEEN 1 AND 5 AND @b = 1"), "and(?@a BETWEEN 1, ?5, @b = 1)");

@@ -5,12 +5,12 @@
 #include <set>
 #include <utility>
 
-#include "diagnosis/import/tsql/excerpt.hpp"
 #include "diagnosis/import/tsql/liquibase.hpp"
 #include "diagnosis/import/tsql/prose.hpp"
 #include "diagnosis/import/tsql/sqlcmd_line.hpp"
 #include "diagnosis/import/tsql/statement.hpp"
 #include "text/trim.hpp"
+#include "text/utf_8.hpp"
 #include "text/whole_number.hpp"
 
 namespace ssbroute::formats {
@@ -70,6 +70,14 @@ Connection connection(std::string server, Place place) {
     result.server = std::move(server);
     result.place = std::move(place);
     return result;
+}
+
+// A connection string, a URL or a list of sqlcmd options can contain a password.
+bool may_have_login(std::string server) {
+    std::replace(server.begin(), server.end(), '\t', ' ');
+    server.insert(0, " ");
+    return server.find_first_of("=@") != std::string::npos || server.find(" -") != std::string::npos ||
+           server.find(" /") != std::string::npos;
 }
 
 class ScriptReader {
@@ -138,7 +146,7 @@ private:
             }
             if (auto const prose = tsql::leading_prose(without_end); !prose.empty()) {
                 record_loss(has_lost_characters(prose));
-                report(Severity::note, fmt::format("skipped as prose: {}", tsql::excerpt(prose)));
+                report(Severity::note, "skipped as prose");
                 file().position = behind(file().position, prose);
                 line.remove_prefix(prose.size());
             }
@@ -185,7 +193,7 @@ private:
         take();
         if (undefined_.emplace(reference).second)
             report(Severity::note, fmt::format("the Liquibase property {} is treated as an unknown value",
-                                               tsql::excerpt(reference)));
+                                               shortened(reference)));
         batch_.refuse_end();
         batch_.unknown_value = "a Liquibase property";
         batch_.append(unknown_text, file().position, Batch::Piece::in_its_place);
@@ -255,7 +263,7 @@ private:
                               fmt::format("{}: expected {}", line.word, expected_behind(line.word)));
             case unknown:
                 return report(Severity::error,
-                              fmt::format("{} is not a sqlcmd command", tsql::excerpt(line.word)));
+                              fmt::format("{} is not a sqlcmd command", shortened(line.word)));
         }
     }
 
@@ -275,7 +283,7 @@ private:
         auto value = line.argument ? std::optional(replaced(*line.argument)) : std::nullopt;
         if (value && value->size() > longest_value)
             return report(Severity::error, fmt::format("the value of {} is longer than {} bytes",
-                                                       tsql::excerpt(line.variable), longest_value));
+                                                       shortened(line.variable), longest_value));
         if (value != line.argument) {
             report(Severity::warning,
                    "sqlcmd does not expand variables in the value of :setvar; write the value out");
@@ -287,7 +295,7 @@ private:
             report(Severity::warning,
                    fmt::format("sqlcmd substitutes variables when a batch ends, so this also changes the "
                                "earlier uses of {}; add GO before :setvar",
-                               tsql::excerpt(line.variable)));
+                               shortened(line.variable)));
         if (!value) return void(variables_.erase(line.variable));
         variables_.insert_or_assign(line.variable, std::move(*value));
     }
@@ -308,6 +316,13 @@ private:
         // $(SQLCMDSERVER) is the server of the current connection.
         if (!ascii::equal_without_case(argument, "$(SQLCMDSERVER)") || variables_.contains("SQLCMDSERVER"))
             server_ = expanded_argument(argument);
+        if (may_have_login(server_)) {
+            report(Severity::error,
+                   fmt::format(":connect: expected {}, found a connection string or an option",
+                               expected_behind(":connect")));
+            // What follows is not for the previous server. Fix scripts do not connect to a name of this form.
+            server_ = may_have_login(argument) ? fmt::format("$(line {})", file().position.line) : argument;
+        }
         script_.steps.emplace_back(connection(server_, here()));
     }
 
@@ -324,7 +339,7 @@ private:
             return skip_include(fmt::format("more than {} files are included", most_included_files));
         auto included = read_included_(path, file().name);
         if (!included)
-            return skip_include(fmt::format("{}: {}", tsql::excerpt(path, 200), included.error().message));
+            return skip_include(fmt::format("{}: {}", shortened(path, 200), included.error().message));
         for (auto const& remark : included->remarks) report(Severity::warning, remark);
         replaced_bytes_ += included->text.size();
         if (replaced_bytes_ > most_replaced_bytes) return skip_include(too_long());
@@ -435,11 +450,10 @@ private:
         has_code_ = true;
         auto const parameter = tsql::template_parameter(rest);
         if (parameter)
-            refuse(
-                fmt::format("{} is a template parameter: replace it with a value (in SSMS: Query > Specify "
-                            "Values for Template "
-                            "Parameters)",
-                            tsql::excerpt(*parameter)));
+            refuse(fmt::format(
+                "{}, ...> is a template parameter: replace it with a value (in SSMS: Query > Specify "
+                "Values for Template Parameters)",
+                shortened(parameter->substr(0, parameter->find(',')))));
         position_ += parameter ? parameter->size() : 1;
     }
 
@@ -489,7 +503,7 @@ private:
             if (undefined_.emplace(name).second)
                 report(is_built_in ? Severity::note : Severity::error,
                        fmt::format(
-                           "the variable {0} {1} (-v {0}=VALUE, or :setvar)", tsql::excerpt(name),
+                           "the variable {0} {1} (-v {0}=VALUE, or :setvar)", shortened(name),
                            is_built_in ? "is set by sqlcmd, so its value is unknown" : "is not defined"));
             return is_built_in ? &unknown : nullptr;
         }

@@ -291,9 +291,8 @@ TEST(ReadScript, RefusesTemplateParameters) {
         "CREATE ROUTE <route name, sysname, my_route>\nWITH ADDRESS = 'TCP://<host, , h>:<port,int,1(2)>'");
     EXPECT_THAT(
         reported_by(result),
-        ElementsAre(StartsWith("a.sql:1:14 error <route name, sysname, my_route> is a template parameter"),
-                    StartsWith("a.sql:2:23 error <host, , h>"),
-                    StartsWith("a.sql:2:35 error <port,int,1(2)>")));
+        ElementsAre(StartsWith("a.sql:1:14 error <route name, ...> is a template parameter"),
+                    StartsWith("a.sql:2:23 error <host, ...>"), StartsWith("a.sql:2:35 error <port, ...>")));
     auto const batch = batch_of(result);
     EXPECT_FALSE(batch.is_refused(0, 13));
     EXPECT_TRUE(batch.is_refused(13, 14));
