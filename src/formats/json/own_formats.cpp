@@ -26,6 +26,8 @@ constexpr std::string_view timeline_commands = "`ssbroute simulate`";
 // The first match decides, so a format precedes those whose members it shares.
 constexpr std::array format_signatures = {
     FormatSignature{
+        OwnFormat::import, {"ssbroute_import"}, "the output of `ssbroute import`", diagnosis_commands},
+    FormatSignature{
         OwnFormat::report, {"ssbroute_report"}, "a conformance report", "`ssbroute report merge`"},
     FormatSignature{
         OwnFormat::server_export, {"server_properties"}, "an export of a server", diagnosis_commands},

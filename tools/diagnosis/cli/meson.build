@@ -45,6 +45,7 @@ test('diagnosis cli', diagnosis_cli_tests, protocol: 'gtest', suite: ['units', '
 command_tests += files(
     'tests/diff.bats',
     'tests/import.bats',
+    'tests/input_errors.bats',
     'tests/input_sets.bats',
     'tests/lint.bats',
     'tests/live_servers.bats',

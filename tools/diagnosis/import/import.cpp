@@ -15,6 +15,7 @@
 #include "diagnosis/import/exports/exports.hpp"
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
+#include "diagnosis/import/migration.hpp"
 #include "diagnosis/import/relevance.hpp"
 #include "diagnosis/import/sets/assignment.hpp"
 #include "diagnosis/import/sets/assumed_names.hpp"
@@ -382,7 +383,7 @@ ScriptResult Importer::read_script_file(InputFile& input, ScriptVariables& varia
 std::optional<Error> Importer::read_json(std::string const& file, Json const& json,
                                          std::string const& instance) {
     current().read_as = "ssbroute JSON";
-    if (json.contains("instances")) {
+    if (has_format_number(json) || json.contains("instances")) {
         auto import = read_import(json);
         if (!import) return std::move(import.error());
         current().is_by_default = false;

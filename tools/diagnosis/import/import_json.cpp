@@ -201,13 +201,20 @@ OrderedJson write_assumption(Doubt const& assumption) {
     return value;
 }
 
+bool has_later_format(Json const& import) {
+    return has_format_number(import) && import[format_member].is_number() &&
+           import[format_member] > import_format;
+}
+
 Expected<Import> read_import(Json const& value) {
     // This comes first, because a later format may have members that are unknown here.
     if (has_format_number(value) && value[format_member] != import_format)
-        return tl::unexpected(
-            Error{pointer_token(format_member),
-                  expected_but_found(fmt::format("format {}", import_format), value[format_member]) +
-                      "; upgrade ssbroute, or import the original files again"});
+        return tl::unexpected(Error{
+            pointer_token(format_member),
+            expected_but_found(fmt::format("format {}", import_format), value[format_member]) +
+                (has_later_format(value)
+                     ? ", which needs a newer release; upgrade ssbroute, or import the original files again"
+                     : "")});
     ObjectReader reader(value, {format_member, "instances", "messages", "reported", "placeholders"});
     Import import;
     import.instances = reader.list("instances", reader.require("instances"), read_imported_instance);

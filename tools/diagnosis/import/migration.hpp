@@ -14,6 +14,9 @@ inline constexpr auto format_member = "ssbroute_import";
 /// Releases before 0.13.0 saved no format number.
 bool has_format_number(Json const& import);
 
+/// Whether only a later release can read the import.
+bool has_later_format(Json const& import);
+
 /// For an import without a format number. Each step recognizes an earlier form by what it lacks.
 void migrate(Import& import);
 

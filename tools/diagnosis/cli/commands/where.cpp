@@ -63,7 +63,8 @@ Where::Where(CLI::App& program)
         ->add_option("--fix", fix_file_, "Write the fixes to FILE as a T-SQL script; - is standard output")
         ->type_name("FILE");
     diagram_.add_to(*command_, "a map of the messages' paths", {".svg", ".mmd", ".dot"});
-    command_->add_flag("--check", check_, "Exit with status 1 if a message is blocked");
+    command_->add_flag("--check", check_,
+                       "Exit with status 1 if a message is blocked or the input has an error");
     command_->add_flag("--json", json_, "Print one line of JSON for each answer");
     for (auto const* option : {"--expected", "--explain"}) summary->excludes(command_->get_option(option));
     add_limit_of_ways(*command_, limits_);
@@ -161,7 +162,10 @@ ExitStatus Where::answer(EstateInput const& input) const {
     bool const is_blocked = std::any_of(found->answers.begin(), found->answers.end(), [](auto const& answer) {
         return answer.verdict == diagnosis::Verdict::blocked;
     });
-    return status == ExitStatus::done && check_ && is_blocked ? ExitStatus::failure : status;
+    bool const has_error = std::any_of(input.reported.begin(), input.reported.end(), [](auto const& one) {
+        return one.can_fail_check() && one.weight() == Severity::error;
+    });
+    return status == ExitStatus::done && check_ && (is_blocked || has_error) ? ExitStatus::failure : status;
 }
 
 }  // namespace ssbroute::cli

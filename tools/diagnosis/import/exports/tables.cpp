@@ -24,7 +24,7 @@ bool is_own_json(std::vector<std::string> const& members) {
     auto const has = [&](std::string_view name) {
         return std::find(members.begin(), members.end(), name) != members.end();
     };
-    if (has("instances") || has("instance")) return true;
+    if (has("ssbroute_import") || has("instances") || has("instance")) return true;
     return has("databases") && std::none_of(members.begin(), members.end(), [](std::string const& member) {
                return member == "sys" || (member != "databases" && view_named(member));
            });

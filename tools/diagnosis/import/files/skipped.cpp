@@ -9,6 +9,7 @@
 #include "diagnosis/import/files/folders.hpp"
 #include "diagnosis/import/files/paths.hpp"
 #include "diagnosis/import/foreign_files.hpp"
+#include "diagnosis/import/migration.hpp"
 #include "diagnosis/import/quotation.hpp"
 #include "diagnosis/import/relevance.hpp"
 #include "io/text_encoding.hpp"
@@ -76,6 +77,7 @@ void collect_origins(Json const& json, std::set<std::string>& files) {
 }
 
 std::optional<Skipped> skip_json(Source const& source, Json const& json, Neighbors const& neighbors) {
+    if (has_later_format(json)) return std::nullopt;  // reading it reports the error
     if (!is_configuration_json(json)) return Skipped::unrelated("JSON that is not a configuration");
     std::set<std::string> origins;
     collect_origins(json, origins);
@@ -119,6 +121,8 @@ std::optional<Skipped> skip_unread(Source const& source) {
         if (size <= largest_source) return std::nullopt;
         return Skipped{too_large(), "", Skipped::Kind::unreadable};
     }
+    if (beginning.find(format_member) != std::string_view::npos)
+        return std::nullopt;  // a later format may have any members
     if (is_result_json(beginning)) return Skipped::unrelated("JSON that is not a configuration");
     if (size > large_file && !may_begin_input(beginning))
         return Skipped::unrelated("a large file that does not begin like an export");

@@ -400,17 +400,23 @@ void Interpreter::run_batch(Batch const& batch, Parsed const& parsed) {
 void Interpreter::run_frame(Parsed const& parsed, Goal end) {
     auto const& statements = parsed.statements;
     if (parsed.precedes_data && paths_.is_reachable()) session_.begin_implicit_transaction();
-    if (parsed.late_definition && paths_.is_reachable() && servers_.strictness() != Strictness::lenient) {
+    bool const must_compile = paths_.is_reachable() && servers_.strictness() != Strictness::lenient;
+    if (parsed.late_definition && must_compile) {
+        // The server may never get the text of a changeset or of dynamic SQL that is in doubt.
+        bool const is_sent = !changeset_doubt_ && (depth_ == 0 || paths_.doubt() == nullptr);
         if (mentions_broker_ && concerns_routing(statements))
             remarks_.add(
-                {*parsed.late_definition, Severity::warning,
+                {*parsed.late_definition, Severity::error,
                  "message 111: a procedure, function, view or trigger must be the first statement in "
-                 "its batch, or the whole batch fails; add GO before it"});
+                 "its batch, or the whole batch fails; add GO before it",
+                 is_sent ? Certainty::certain : Certainty::assumed});
         Doubt const cause{*parsed.late_definition,
                           "a batch that fails unless you add GO before this definition"};
         may_fail(cause);
         paths_.fork(end, cause);
     }
+    if (parsed.syntax_error && must_compile)
+        paths_.fork(end, {*parsed.syntax_error, "a batch with a syntax error"});
     auto outer = std::exchange(frame_, {end, end, end});
     run(statements);
     // After a GOTO that leads backward or into a block, any statement may run, with any values.

@@ -139,19 +139,28 @@ Parsed parse_within(Batch const& batch, tsql::Syntax syntax, std::size_t most) t
                   .precedes_data = tree.roots().find(tsql::Kind::precedes_data) != nullptr,
                   .parameters = std::move(built.parameters),
                   .elements = built.elements};
-    if (tree.late_definition && batch.split == Batch::Split::nowhere)
-        parsed.late_definition = batch.place_of(*tree.late_definition);
+    bool const is_sent_whole = batch.split == Batch::Split::nowhere;
+    if (tree.late_definition && is_sent_whole) parsed.late_definition = batch.place_of(*tree.late_definition);
     if (auto const lost = tsql::first_lost_character(source, tree))
         parsed.lost_character = batch.place_of(*lost);
-    for (auto const offset : batch.refused())
+    for (auto const offset : batch.refused()) {
+        bool const is_bad_character =
+            text[offset] == '\xE2' || text[offset] == '\\';  // a curly quote or an escape
         if (text[offset] != '$' && !tsql::is_within(built.damaged, offset))
             parsed.harmless_refusals.push_back(batch.place_of(offset));
+        else if (is_bad_character && is_sent_whole && !parsed.syntax_error)
+            parsed.syntax_error = batch.place_of(offset);
+    }
 
     std::stable_sort(findings.begin(), findings.end(),
                      [](auto const& a, auto const& b) { return a.offset < b.offset; });
     auto const fatal =
         std::find_if(findings.begin(), findings.end(), [](auto const& one) { return one.rejects_batch; });
     if (fatal != findings.end()) parsed.rejected_at = batch.place_of(fatal->offset);
+    auto const error = std::find_if(findings.begin(), findings.end(), [](auto const& one) {
+        return one.severity == Severity::error && one.certainty == Certainty::certain;
+    });
+    if (error != findings.end() && is_sent_whole) parsed.syntax_error = batch.place_of(error->offset);
     parsed.reported.reserve(findings.size());
     for (auto& finding : findings)
         parsed.reported.push_back({.place = batch.place_of(finding.offset),

@@ -20,6 +20,8 @@ struct Parsed {
     std::optional<Place> rejected_at = std::nullopt;
     /// A procedure, function, view or trigger that is not first in a batch that the client sends whole.
     std::optional<Place> late_definition = std::nullopt;
+    /// The first syntax error that concerns routing, in such a batch.
+    std::optional<Place> syntax_error = std::nullopt;
     /// Template parameters, curly quotes and Markdown escapes in statements that do not concern routing.
     std::vector<Place> harmless_refusals = {};
     /// The first character that decoding lost in code, or in a name or option of a Service Broker statement.

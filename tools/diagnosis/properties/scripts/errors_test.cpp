@@ -103,15 +103,37 @@ TEST(LateDefinition, PutsItsBatchInDoubt) {
         SCOPED_TRACE(definition);
         EXPECT_EQ(verdicts_after("DROP ROUTE Out " + definition + "\nGO\nDROP SERVICE Stock"), "-+?");
         EXPECT_EQ(verdicts_after("EXEC ('DROP ROUTE Out " + definition + "') DROP SERVICE Stock"), "-+?");
-        EXPECT_THAT(remarks_after("DROP ROUTE Out " + definition, Severity::warning),
-                    ElementsAre(HasSubstr("add GO")));
+        EXPECT_THAT(remarks_after("DROP ROUTE Out " + definition), ElementsAre(HasSubstr("add GO")));
     }
+}
+
+TEST(LateDefinition, IsNoErrorInTextThatMayNotBeSent) {
+    std::string const batch = "DROP ROUTE Out CREATE VIEW V AS SELECT 1";
+    EXPECT_THAT(remarks_after("EXEC ('" + batch + "')"), ElementsAre(HasSubstr("add GO")));
+    EXPECT_THAT(remarks_after(perhaps + "EXEC ('" + batch + "')"), IsEmpty());
+    auto const changelog =
+        "--liquibase formatted sql\n--changeset a:1 context:test splitStatements:false\nUSE Store " + batch;
+    for (auto const& one : import_of({{"s.sql", changelog}}).reported)
+        EXPECT_FALSE(one.can_fail_check()) << one.message;
+}
+
+TEST(SyntaxError, PutsItsBatchInDoubtIfItsStatementConcernsRouting) {
+    for (std::string const options :
+         {"ADDRESS = @address", "ADDRESS = 'LOCAL' LIFETIME = 5", "ADDRESS = \u2018LOCAL\u2019",
+          "ADDRESS = 'LOCAL', ADDRESS = 'LOCAL'", "ADDRESS = 'LOCAL', LIFETIME = 1.5"}) {
+        SCOPED_TRACE(options);
+        auto const statement = " CREATE ROUTE Spare WITH SERVICE_NAME = 'Unused', " + options + "; ";
+        EXPECT_EQ(verdicts_after("DROP ROUTE Out" + statement), "++?");
+        EXPECT_EQ(verdicts_after(statement + "DROP ROUTE Out"), "++?");
+        EXPECT_EQ(verdicts_after(statement + "\nGO\nDROP ROUTE Out"), "++-");
+    }
+    EXPECT_EQ(verdicts_after("SELECT FROM WHERE; DROP ROUTE Out"), "++-");
 }
 
 TEST(LateDefinition, MayStopTheScriptAfterOnErrorExit) {
     std::string const script = "PRINT 1 CREATE PROC P AS SELECT 1\nGO\nDROP ROUTE Out";
     EXPECT_EQ(verdicts_after(script), "++-");
-    EXPECT_THAT(remarks_after(script, Severity::warning), IsEmpty());
+    EXPECT_THAT(remarks_after(script), IsEmpty());
     EXPECT_EQ(verdicts_after(":on error exit\n" + script), "++?");
 }
 
