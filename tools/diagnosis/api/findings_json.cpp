@@ -55,19 +55,20 @@ OrderedJson sarif_message(std::string_view text) {
 }
 
 OrderedJson sarif_rules() {
+    constexpr auto about_input = "SQL Server would reject a statement, or an input file has another problem.";
     auto rules = OrderedJson::array();
     for (auto const& one : diagnosis::kinds())
         rules.push_back({{"id", one.id},
                          {"shortDescription", sarif_message(one.sentence)},
+                         {"fullDescription", sarif_message(one.sentence)},
                          {"help", sarif_message(one.remedy)},
                          {"defaultConfiguration", {{"level", name(one.severity)}}},
                          {"properties", {{"tags", diagnosis::rules_of(one.kind)}}}});
-    rules.push_back(
-        {{"id", input_rule},
-         {"shortDescription",
-          {{"text", "SQL Server would reject a statement, or an input file has another problem."}}},
-         {"help", {{"text", "Correct the file as the message describes."}}},
-         {"defaultConfiguration", {{"level", name(Severity::error)}}}});
+    rules.push_back({{"id", input_rule},
+                     {"shortDescription", sarif_message(about_input)},
+                     {"fullDescription", sarif_message(about_input)},
+                     {"help", {{"text", "Correct the file as the message describes."}}},
+                     {"defaultConfiguration", {{"level", name(Severity::error)}}}});
     return rules;
 }
 

@@ -88,6 +88,13 @@ TEST(Sarif, EveryKindIsARuleOfTheTool) {
     }
 }
 
+TEST(Sarif, EveryRuleHasTheTextsThatGitHubRequires) {
+    auto const run = sarif({});
+    for (auto const& rule : run.at("tool").at("driver").at("rules"))
+        for (auto const* member : {"shortDescription", "fullDescription", "help"})
+            EXPECT_NE(rule.at(member).at("text"), "") << rule.at("id");
+}
+
 TEST(Sarif, AResultPointsToItsRule) {
     auto const run = sarif({about_routes()});
     auto const& result = run.at("results").at(0);
