@@ -35,8 +35,10 @@ function Problem({ scenario, problem, onGoToProblem }) {
 /** `given` is what answerTo gives for `state`. */
 export function AnswerView({ state, given, isBusy, onShow, onGoToProblem }) {
     const { problem } = given;
+    const time = !problem && state.scenario.now;
     return html`<section class="answer" id="answer" aria-labelledby="answer-heading" aria-busy=${isBusy ? 'true' : 'false'} tabindex="-1">
         <h2 id="answer-heading">Outcome</h2>
+        ${time && html`<p class="aside">At <time>${time}</time></p>`}
         ${state.isAsking && html`<p>Enter the target service of the message.</p>`}
         ${!state.isAsking && problem && html`<${Problem} scenario=${state.scenario} ...${{ problem, onGoToProblem }} />`}
         ${!state.isAsking &&

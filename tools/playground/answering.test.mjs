@@ -35,16 +35,16 @@ function mattering(state) {
 }
 
 test('the readings that matter change what is permitted, or a contested outcome hangs on them', () => {
-    assert.deepEqual(mattering(begin({ instance: {}, message: {} })), ['lost', 'both']);
+    assert.deepEqual(mattering(begin({ instance: { databases: [] }, message: {} })), ['lost', 'both']);
 });
 
 test('a reading that is switched matters', () => {
-    const state = { ...begin({ instance: {}, message: {} }), readings: { idle: 'yes' } };
+    const state = { ...begin({ instance: { databases: [] }, message: {} }), readings: { idle: 'yes' } };
     assert.ok(mattering(state).includes('idle'));
 });
 
 test('the way follows what is assumed, the answer does not', () => {
-    const state = { ...begin({ instance: {}, message: {} }), assumed: { lost: 'drop' }, picks: [1] };
+    const state = { ...begin({ instance: { databases: [] }, message: {} }), assumed: { lost: 'drop' }, picks: [1] };
     const { answer, way } = answerTo(standIn, state, 'today');
     assert.equal(answer.permitted[0].outcome, 'delay');
     assert.deepEqual(way, { readings: { lost: 'drop' }, picks: [1] });
@@ -56,11 +56,11 @@ test('the review is of the moment of the decision, or of today', () => {
 });
 
 test('a wrong scenario is a problem at a place, another error is one of the page', () => {
-    assert.deepEqual(answerTo(standIn, begin({ wrong: true, instance: {}, message: {} }), 'today'), {
+    assert.deepEqual(answerTo(standIn, begin({ wrong: true, instance: { databases: [] }, message: {} }), 'today'), {
         problem: { where: '/now', message: 'expected a time' },
     });
     const broken = { ...standIn, follow: () => { throw new TypeError('broken'); } };
-    assert.throws(() => answerTo(broken, begin({ instance: {}, message: {} }), 'today'), TypeError);
+    assert.throws(() => answerTo(broken, begin({ instance: { databases: [] }, message: {} }), 'today'), TypeError);
 });
 
 test('a state from elsewhere loses the readings and the picks that there are not', () => {

@@ -13,7 +13,7 @@ import { Diagram } from './picture.mjs';
 import { problemsIn, warningsIn } from './problems.mjs';
 import { Findings, OtherReadings, Readings } from './review.mjs';
 import { Rules } from './rules.mjs';
-import { readingsOfWay, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
+import { readingsOfWay, withAssumedReadings, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
 import { Choices, StepList } from './steps.mjs';
 import { InstanceView } from './tables.mjs';
 import { asCommandLine, asGoldenCase, asImport, asScenario, readingOptions } from './takeaway.mjs';
@@ -25,7 +25,7 @@ function Exports({ ssbroute, state, isInvalid, onText }) {
         html`<button type="button" disabled=${disabled} onClick=${() => onText({ title, ...content() })}>${title}</button>`;
     const sql = () => {
         const { text, left_out: omitted } = ssbroute.emitSql(asImport(state), { now: state.scenario.now ?? today(), keep_hosts: true });
-        return { text, note: omitted.length === 0 ? undefined : `Omitted: ${omitted.join('; ')}` };
+        return { text, note: omitted.length === 0 ? undefined : `Not reproduced: ${omitted.join('; ')}` };
     };
     const options = readingOptions(state);
     const warning = options && `This format cannot hold the readings that you chose. To get the outcome shown, run \`ssbroute decide${options} FILE\`.`;
@@ -65,13 +65,15 @@ export function DecisionView({ ssbroute, catalogue, past, timed, onChange, onTex
     const mattering = useBackgroundQuery(given, given.answer ? catalogue.readings : [], (reading) =>
         matters(ssbroute, settled, given.answer, reading) ? [reading.id] : [],
     );
-    const edit = (next, subject) => onChange(withScenario(state, next), subject);
+    const edited = withAssumedReadings(state, catalogue.readings);
+    const edit = (next, subject) => onChange(withScenario(edited, next), subject);
+    const select = (next) => onChange({ ...next, pickedAt: timed.scenario.now });
     const { problem, problems } = given;
     const way = state.isAsking ? undefined : given.way;
     const readings = readingsOfWay(state);
     const applies = ({ id }) => mattering.includes(id) || isInvolved(id, readings, given.answer?.contested ?? []);
     const onAnswer = (reading, answer) => onChange(withReading(state, reading, answer));
-    const onPick = (choice, pick) => onChange(withPick(state, way, choice, pick));
+    const onPick = (choice, pick) => select(withPick(state, way, choice, pick));
 
     // The result comes first in the document, so that phones show it at the top. Wide screens show it on the right.
     return html`<div class="explorer">
@@ -80,7 +82,7 @@ export function DecisionView({ ssbroute, catalogue, past, timed, onChange, onTex
                 state=${settled}
                 given=${given}
                 isBusy=${settled !== timed}
-                onShow=${(outcome) => onChange(withWay(state, wayTo(ssbroute, timed, outcome)))}
+                onShow=${(outcome) => select(withWay(state, wayTo(ssbroute, timed, outcome)))}
                 onGoToProblem=${() => goToPlace(problem.where)}
             />
             <${Readings} applying=${catalogue.readings.filter(applies)} ...${{ readings, onAnswer }} />
@@ -93,7 +95,7 @@ export function DecisionView({ ssbroute, catalogue, past, timed, onChange, onTex
                 <${Causes} advice=${given.advice} onFix=${() => edit({ ...scenario, instance: fixedInstance(ssbroute, timed, today()) }, null)} />`}
         </div>
         <div class="input-pane" ref=${inputPane}>
-            <${MessageView} ...${{ scenario, problems, today }} onChange=${(next, subject) => onChange(withMessage(state, next), subject)} />
+            <${MessageView} ...${{ scenario, problems, today }} onChange=${(next, subject) => onChange(withMessage(edited, next), subject)} />
             <${InstanceView} ...${{ scenario, problems, way, ruleTexts, linked, onLink, findings }} linted=${given.repaired ?? scenario} onChange=${edit} />
             <div class="stack">
                 <${Disclosure} summary="Diagram of the steps">

@@ -1,4 +1,5 @@
 // Shows one diagnostic with its graded fix.
+import { unnamedServer } from './estate/wording.mjs';
 import { html } from './html.mjs';
 
 const grades = {
@@ -35,7 +36,8 @@ export function Diagnostic({ diagnostic: { id, severity, instance, location, add
 
 /** The assumptions behind an answer, the age of its messages, the server's own transmission_status, and what was not checked. */
 export function Caveats({ answer: { assumptions, waiting, transmission_status: status, not_checked: notChecked } }) {
-    return html`${assumptions.map(({ sentence }) => html`<p class="assumed">Assumption: ${sentence}</p>`)}
+    const label = (server) => (server && server !== unnamedServer ? `Assumption for ${server}` : 'Assumption');
+    return html`${assumptions.map(({ instance, sentence }) => html`<p class="assumed">${label(instance)}: ${sentence}</p>`)}
         ${waiting && (waiting.state !== 'backlog' || !status) && html`<p class="aside">${waiting.sentence}</p>`}
         ${status && html`<p class="aside"><code>transmission_status</code>: ${status.sentence}</p>`}
         ${notChecked && html`<p class="aside">${notChecked}</p>`}`;

@@ -1,13 +1,27 @@
 // The share link of each view, as {fragment, note}, or as {refusal} with the reason that there is none.
 import { diagnose } from './estate/diagnosis.mjs';
+import { editableText } from './estate/local-files.mjs';
 import { sharedImport } from './estate/shared-import.mjs';
 import { fromShared } from './estate/state.mjs';
-import { fragmentOf, fragmentOfEstate } from './share.mjs';
+import { fragmentOf, fragmentOfEstate, multilineName } from './share.mjs';
 
-export const linkToDecision = async (state) => ({
-    fragment: await fragmentOf(state),
-    note: 'The link itself contains your input, so anyone who has it can read that. Nothing is uploaded.',
-});
+/** The message gives the line of the script on which the name opens, or else quotes its first line. */
+function multilineRefusal(multiline, files = []) {
+    const [first] = linesOf(multiline);
+    const opensName = (line) => ['[', '"', "'"].some((delimiter) => line.endsWith(delimiter + first));
+    const places = files.map(({ name, content }) => ({ name, line: linesOf(editableText(content)).findIndex(opensName) + 1 }));
+    const place = places.find(({ line }) => line > 0);
+    const which = place ? `on line ${place.line} of ${place.name}` : `that begins with '${first}'`;
+    return `No link was made, because the name ${which} has a line break, and may contain other statements and their passwords. Check for a missing ] or quote.`;
+}
+
+const linesOf = (text) => text.split(/\r\n?|\n/u);
+
+export async function linkToDecision(state) {
+    const name = multilineName(state.scenario);
+    if (name) return { refusal: multilineRefusal(name) };
+    return { fragment: await fragmentOf(state), note: 'The link itself contains your input, so anyone who has it can read that. Nothing is uploaded.' };
+}
 
 const estateNote =
     'The link itself contains the configuration: the names of servers, databases, services, queues and routes, their addresses and settings, ' +
@@ -42,6 +56,8 @@ export async function linkToEstate(ssbroute, estate, shown) {
     const diagnosis = shown.estate === estate ? shown.diagnosis : diagnose(ssbroute, estate);
     if (diagnosis.question || !diagnosis.result?.answers.length) return { refusal: refusals.unanswered };
     const shared = sharedPart(estate, diagnosis);
+    const name = multilineName(shared);
+    if (name) return { refusal: multilineRefusal(name, estate.files) };
     const fragment = await fragmentOfEstate(shared);
     if (!fragment) return { refusal: refusals.tooLarge };
     const opened = diagnose(ssbroute, fromShared(shared));

@@ -8,10 +8,18 @@ export function problemOf({ where, message }) {
     return { where, message: message.startsWith(start) ? message.slice(start.length) : message };
 }
 
+/** The library accepts a route without a name, but the page tells routes apart by their names. */
+export function unnamedRouteProblem(scenario) {
+    const places = databasesOf(scenario).flatMap((database, index) =>
+        routesOf(database).flatMap(({ name }, row) => (name === '' ? [pointer('instance', 'databases', index, 'routes', row, 'name')] : [])),
+    );
+    return places.length > 0 ? { where: places[0], message: 'a route needs a name' } : undefined;
+}
+
 function firstProblem(ssbroute, scenario) {
     try {
         ssbroute.decide(scenario, { contested: false });
-        return undefined;
+        return unnamedRouteProblem(scenario);
     } catch (error) {
         if (error instanceof ssbroute.SsbrouteError) return problemOf(error);
         throw error;
@@ -20,7 +28,7 @@ function firstProblem(ssbroute, scenario) {
 
 const optionalMembers = ['service_broker_guid', 'lifetime', 'origin_database', 'conversation_begun_at'];
 
-/** A repair makes a duplicate name unique with a prefix, which the user must not see. */
+/** A repair makes a duplicate or empty name unique with a prefix, which the user must not see. */
 export const withOwnNames = (text) => text.replaceAll(/ssbroute_copy_\d+_/gu, '');
 
 /** The scenario with a valid value at `where`, or undefined if that is not the location of a field. */
@@ -30,8 +38,8 @@ function repair(scenario, where, today) {
     if (where === '/instance/databases') return put(scenario, steps, [...databasesOf(scenario), { name: 'msdb' }]);
     if (optionalMembers.includes(steps.at(-1))) return put(scenario, steps, null);
     if (steps.at(-1) !== 'name') return undefined;
-    const duplicate = steps.reduce((value, step) => value[step], scenario);
-    return put(scenario, steps, `ssbroute_copy_${steps.at(-2)}_${duplicate}`);
+    const name = steps.reduce((value, step) => value[step], scenario);
+    return put(scenario, steps, `ssbroute_copy_${steps.at(-2)}_${name}`);
 }
 
 /** Each one costs a decision. */

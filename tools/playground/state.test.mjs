@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { begin, readingsOfWay, withDefaultTime, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
+import { begin, readingsOfWay, withAssumedReadings, withDefaultTime, withMessage, withPick, withReading, withScenario, withWay } from './state.mjs';
 
 const reading = { id: 'r', answers: [{ answer: 'delay', preferred: true }, { answer: 'drop', preferred: false }] };
 
@@ -19,6 +19,12 @@ test('an edit forgets the way that was looked at', () => {
     const looked = withWay(begin('one'), { assumed: { r: 'drop' }, picks: [1] });
     assert.deepEqual(readingsOfWay(looked), { r: 'drop' });
     assert.deepEqual(withScenario(looked, 'two'), begin('two'));
+});
+
+test('assumed answers become chosen ones, unless they are preferred', () => {
+    const other = { ...reading, id: 'other' };
+    const looked = withWay(withReading(begin({}), reading, 'drop'), { assumed: { r: 'delay', other: 'drop' }, picks: [] });
+    assert.deepEqual(withAssumedReadings(looked, [reading, other]).readings, { other: 'drop' });
 });
 
 test('a pick keeps what was picked before it and forgets what came behind', () => {

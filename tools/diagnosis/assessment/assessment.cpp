@@ -78,7 +78,7 @@ std::vector<Doubt> doubts_about_server(Server const& server, Hop const& hop) {
     if (auto gap = namesake_gap(server)) found.push_back(std::move(*gap));
     if ((hop.previous || hop.ending == Ending::passed_on) && !server.endpoint().state &&
         hop.doubt(Effect::uncertain) == nullptr)
-        found.push_back(doubt_about(DoubtReason::endpoint_state_not_given));
+        found.push_back(doubt_about(DoubtReason::endpoint_state_not_given, {server.name}));
     for (auto const* database : {&hop.decision.lookup.table, &hop.database})
         if (auto gap = export_gap(server, *database); gap && hop.ending != Ending::undecided)
             found.push_back(std::move(*gap));

@@ -308,7 +308,7 @@ void check_missing_port(Estate const& estate, Table const& table, Route const& r
     auto& finding = findings.add(
         Kind::port_missing, table, {&route},
         fmt::format("Route {} points to {}, which has no port. The documentation does not say which port is "
-                    "used, so the route was not followed.",
+                    "used, so messages that take this route may not arrive.",
                     in_quotes(route.name), portless->text()),
         "Use the format TCP://host:port, with the port of that server's Service Broker endpoint.");
     if (portless != addresses.begin()) finding.route_column = "mirror_address";

@@ -297,8 +297,9 @@ void InstanceWriter::write_route(sql::CreateRoute const& change) {
                                      *route.lifetime > now_ ? "expires within a second," : "expired",
                                      route.lifetime->text()));
     if (route.lifetime && *route.lifetime > now_.after_seconds(sql::longest_lifetime))
-        leave_out(fmt::format("route '{}' expires at {}, beyond the maximum LIFETIME", route.name,
-                              route.lifetime->text()));
+        leave_out(
+            fmt::format("route '{}' expires at {}, so its lifetime is shortened to the maximum LIFETIME",
+                        route.name, route.lifetime->text()));
     auto const statement = sql::statement(change, now_);
     for (auto const& violation : refusals(definition_of(route)))
         script_.comment(fmt::format("The next route does not have the documented form ({}: {}).",

@@ -198,7 +198,7 @@ constexpr std::array reason_entries = {
         "Add an export of sys.databases.",
         "Check it after deployment: SELECT name, service_broker_guid FROM sys.databases;"),
     gap(R::endpoint_state_not_given, Effect::unconfirmed,
-        "The state of the Service Broker endpoint was not given.",
+        "The state of the Service Broker endpoint was not given for {0}.",
         "Add the script that creates it, or an export of sys.service_broker_endpoints."),
     gap(R::forwarding_not_given, Effect::unverifiable,
         "The message has to be forwarded, and the endpoint's MESSAGE_FORWARDING setting was not given.",

@@ -286,3 +286,72 @@ explorerTest('the advice never asks for a file', async ({ page, load, settled })
     await load(c1);
     await assertNoFiles();
 });
+
+explorerTest('an outcome can be selected after its route has expired, for the time that the page shows', async ({ page, press, cell, paste, permitted, settled }) => {
+    const assertSelectedAt = async (time) => {
+        await settled();
+        assert.match(await page.locator('.outcome[aria-pressed=true]').textContent(), /TCP:\/\/spare:4022/u);
+        assert.equal(await page.locator('#answer time').textContent(), time);
+    };
+    await page.clock.setFixedTime('2030-01-01T00:00:00Z');
+    await cell(sales, 2, 'name').click();
+    await paste('Spare\tOrderParts\tNULL\t2030-01-01T00:00:10Z\tTCP://spare:4022');
+    await page.getByRole('button', { name: 'Sent to TCP://spare:4022' }).waitFor();
+    await page.clock.setFixedTime('2030-01-01T00:00:20Z');
+    await press('Sent to TCP://spare:4022');
+    await assertSelectedAt('2030-01-01T00:00:00Z');
+    await press('Diagnose servers');
+    await press('Explore the rules');
+    await assertSelectedAt('2030-01-01T00:00:00Z');
+
+    await page.getByLabel('Message forwarding enabled').check();
+    await page.locator('#answer time', { hasText: '2030-01-01T00:00:20Z' }).waitFor();
+    assert.equal((await permitted()).length, 1);
+    await press('Undo');
+    await page.getByRole('button', { name: 'Sent to TCP://spare:4022' }).waitFor();
+    await assertSelectedAt('2030-01-01T00:00:00Z');
+});
+
+explorerTest('the reading of a selected contested outcome outlasts an edit', async ({ page, press, load, permitted, taken }) => {
+    const edits = [() => page.getByLabel('To service').fill('Absent'), () => page.getByLabel('Message forwarding enabled').check()];
+    for (const edit of edits) {
+        await load(c1);
+        await page.getByRole('list', { name: 'Contested' }).getByRole('button').click();
+        await edit();
+        assert.deepEqual(await permitted(), ['Dropped']);
+        assert.match(await taken('As command line'), /--reading absent-service-outgoing=drop/u);
+    }
+    await press(/^Delayed/u);
+    await page.getByLabel('To service').fill('Missing');
+    assert.deepEqual(await permitted(), ['Delayed']);
+    assert.doesNotMatch(await taken('As command line'), /--reading/u);
+});
+
+explorerTest('a route without a name gets a message, and is not taken for the implicit route', async ({ page, cell, permitted }) => {
+    await cell(sales, 1, 'name').click();
+    await page.keyboard.press('Delete');
+    await awaitMessage(page, cell(sales, 1, 'name'), /a route needs a name/u);
+    assert.match(await page.locator('#answer').textContent(), /route 2, name: a route needs a name/u);
+    assert.equal(await page.getByText('the implicit LOCAL route').count(), 0);
+    await page.keyboard.type('Renamed\n');
+    assert.match((await permitted())[0], /^Sent to/u);
+});
+
+explorerTest('the message on an address without a port agrees with the outcome', async ({ page, cell, permitted }) => {
+    await cell(sales, 1, 'address').click();
+    await page.keyboard.type('TCP://host2\n');
+    await awaitMessage(page, cell(sales, 1, 'address'), /has no port.*messages that take this route may not arrive/u);
+    assert.deepEqual(await permitted(), ['Sent to TCP://host2']);
+});
+
+explorerTest('the T-SQL of a route that outlives the maximum LIFETIME has a note, and the route', async ({ page, press, cell, settled }) => {
+    await page.clock.setFixedTime('2030-01-01T00:00:00Z');
+    await cell(sales, 1, 'lifetime').click();
+    await page.keyboard.type('2099-01-01T00:00:00Z\n');
+    await settled();
+    await press('As T-SQL');
+    const note = await page.getByRole('dialog').locator('p.aside').textContent();
+    assert.match(note, /'OrderPartsRoute' expires at 2099.*lifetime is shortened/u);
+    assert.doesNotMatch(note, /omitted/iu);
+    assert.match(await page.getByRole('dialog').getByRole('textbox').inputValue(), /^CREATE ROUTE OrderPartsRoute .*LIFETIME = 2147483647/mu);
+});

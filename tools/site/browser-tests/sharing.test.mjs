@@ -86,6 +86,10 @@ IF dbo.hush('hush') = 1 ALTER QUEUE OrderPartsQueue WITH STATUS = OFF, ACTIVATIO
 IF dbo.hush('hush') = 1 ALTER ENDPOINT BrokerEndpoint FOR SERVICE_BROKER (AUTHENTICATION = CERTIFICATE hush, MESSAGE_FORWARDING = ENABLED);
 EXEC (N'/* hush */ CREATE ROUTE ' + dbo.hush('hush'));
 GO
+:setvar Spare "spare01 -U hush -P hush"
+:connect $(Spare)
+CREATE DATABASE Spare;
+GO
 `;
 
 function markedExport(name) {
@@ -213,4 +217,33 @@ sharingTest('a link of release 0.12.0 opens with its files, and sharing it again
     await heading('The message arrives');
     await row('hush.sql').waitFor();
     assert.doesNotMatch(contentOf(await taken('Share link')), /hush/u);
+});
+
+sharingTest('a name with a line break gets no link, because it may have swallowed a password', async ({ page, choose, press, heading }) => {
+    const runaway = "CREATE SERVICE [Audit ON QUEUE OrderPartsQueue;\nCREATE MASTER KEY ENCRYPTION BY PASSWORD = 'hush';\nCREATE SERVICE [Log] ON QUEUE OrderPartsQueue;";
+    const script = `${healthy}GO\n${runaway}\n`.replaceAll('\n', '\r\n');
+    const line = script.split('\n').findIndex((text) => text.includes('[Audit')) + 1;
+    await choose(write('runaway.sql', Buffer.from(`\uFEFF${script}`, 'utf16le')));
+    await heading('The message arrives');
+    await press('Share link');
+    await page.getByText(`the name on line ${line} of runaway.sql has a line break`).waitFor();
+    assert.equal(await page.getByRole('dialog').count(), 0);
+
+    await page.getByRole('button', { name: 'message at parts01' }).click();
+    await press('Edit a copy of these routes');
+    await press('Share link');
+    await page.getByText("the name that begins with 'Audit ON QUEUE OrderPartsQueue;' has a line break").waitFor();
+    assert.equal(await page.getByRole('dialog').count(), 0);
+    assert.equal(new URL(page.url()).hash, '');
+});
+
+sharingTest('a missing endpoint state and the assumptions of a link name their server', async ({ page, choose, press, heading, taken }) => {
+    await choose('sales.sql', 'parts.sql');
+    await press('Separate servers: sales, parts');
+    await heading('The conversation is blocked');
+    await openLater(page, await taken('Share link'));
+    await page.getByText('Assumption for sales: the server has no other services').waitFor();
+    await press('Try the fix');
+    await heading('With the fix: Cannot tell');
+    assert.match(await page.locator('#answer .frame').textContent(), /endpoint was not given for sales\./u);
 });

@@ -99,6 +99,8 @@ test('on every page each case ends as the golden corpus says, axe-core finds not
         }
         assert.deepEqual(await seriousFindings(page, 'main', { runOnly: aboutContent }), [], address);
         assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390, address);
+        const isCutOff = (figures) => figures.some((figure) => figure.scrollWidth > figure.clientWidth);
+        assert.equal(await page.locator('.case-picture').evaluateAll(isCutOff), false, `${address}: a diagram is cut off`);
     }
     assert.deepEqual(errors, []);
     assert.deepEqual(foreign, []);
