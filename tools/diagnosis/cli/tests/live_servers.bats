@@ -212,7 +212,9 @@ start_stand_ins() {
     ssbroute where --user dba --instance "$sales=sales01.json" --instance "$parts=parts01.json" --fix fix.sql
     grep -qF ":connect $parts " fix.sql
     run -1 grep horse fix.sql
-    "${real[1]}" -S "$sales" -U dba -C -i fix.sql </dev/null
+    run ! "${real[1]}" -S "$sales" -U dba -N -b -i fix.sql </dev/null
+    contains certificate
+    "${real[1]}" -S "$sales" -U dba -N -b -C -i fix.sql </dev/null
     grep -q 'CREATE ROUTE' parts01.sql
     run -1 grep 'CREATE ROUTE' sales01.sql
 }
