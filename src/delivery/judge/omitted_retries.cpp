@@ -38,8 +38,8 @@ std::optional<UtcTime> first_omitted_retry(HistoryState& state, MessageRecord& m
                                            UtcTime now, Effect effect) {
     auto const since = copies.retry ? copies.retry->since : copies.last_seen;
     if (copies.waiting == 0 || now <= since) return std::nullopt;
-    // Only an optional resend can be dropped without a step.
-    if (effect == Effect::drop && copies.retry) return std::nullopt;
+    // Only an optional resend can be dropped or arrive without a step.
+    if ((effect == Effect::drop || effect == Effect::receive) && copies.retry) return std::nullopt;
     auto const version = state.chronology.view_at(since).version;
     for (auto const at : retry_times(state.chronology, since, now)) {
         // A partner's denial does not make an attempt fail if the other partner accepts the message.
