@@ -73,7 +73,7 @@ bool may_answer_local_resend(HistoryState const& state, MessageRecord const& mes
                              InstanceNumber instance, UtcTime at) {
     auto const& parameters = state.parameters();
     auto const has_sender = [&](InstanceNumber host) {
-        return state.may_be_at(message.sender.database, host, at);
+        return host == message.sent_at || state.may_be_at(message.sender.database, host, at);
     };
     return parameters.acknowledgements == Acknowledgements::at_once && !parameters.resend_after.empty() &&
            !receipt.is_stray && (has_sender(receipt.at) || has_sender(instance)) &&
@@ -176,10 +176,11 @@ private:
             !all([](CandidateStep const& one) { return one.effect != Effect::join_delay; });
         if (is_delay()) {
             if (!may_have_joined) side.delayed_at = step_.at;
-        } else if (all([](CandidateStep const& one) { return one.copies->is_senders(); })) {
+        } else if (is_step_certain() &&
+                   all([](CandidateStep const& one) { return one.copies->is_senders(); })) {
             side.delayed_at.reset();
         } else {
-            // A copy in transit may have taken the step, and then the side is still delayed.
+            // A copy in transit may have taken the step, or an omitted step may have come before the delay.
             side.may_resume_silently = true;
         }
         if (candidate_.effect == Effect::fail || candidate_.effect == Effect::receive_claim)
@@ -562,12 +563,8 @@ void record_acknowledged(HistoryState& state, MessageRecord& message, UtcTime at
     if (state.chronology.has_expired(message.key, at)) return;
     for (auto& one : message.copies) {
         if (!one.is_senders()) continue;
-        if (one.is_delayed() || first_omitted_retry(state, message, one, at, Effect::delay)) {
-            auto& side = state.side(message);
-            if (one.is_delayed()) --side.delayed_messages;
-            side.delayed_at = side.delayed_at.value_or(at);
-            side.may_resume_silently = true;
-        }
+        assume_last_retries(state, message, one, at);
+        if (one.is_delayed()) --state.side(message).delayed_messages;
         one = {one.part, one.origin, one.at};
     }
 }

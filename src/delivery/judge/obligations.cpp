@@ -184,6 +184,7 @@ private:
         if (candidates.empty() && copies_.part == Part::message) {
             // It may be the duplicate of an earlier copy whose arrival was left out too.
             assume_hold(state_, message_, copies_.at, arrival);
+            if (copies_.is_senders()) assume_end_of_delay(state_, message_, arrival);
             candidates = optional_candidates(state_, message_, copies_, arrival, is_receipt);
         }
         if (candidates.empty() && !copies_.may_oldest_be_lost())

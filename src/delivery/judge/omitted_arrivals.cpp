@@ -47,6 +47,13 @@ public:
         return candidates;
     }
 
+    std::vector<CandidateStep> arrivals_at(UtcTime at) {
+        return optional_candidates(state_, message_, copies_, at, [&](CandidateStep const& one) {
+            return (wanted_ == Wanted::first_arrival ? is_first_arrival(one) : is_receipt(one)) &&
+                   is_here(one);
+        });
+    }
+
 private:
     [[nodiscard]] bool may_be_retried() const {
         return copies_.waiting > 0 && (copies_.origin || copies_.may_be_held);
@@ -56,12 +63,6 @@ private:
     }
     [[nodiscard]] bool is_first_arrival(CandidateStep const& one) const {
         return is_receipt(one) && message_.receipt(one.database) == nullptr;
-    }
-    std::vector<CandidateStep> arrivals_at(UtcTime at) {
-        return optional_candidates(state_, message_, copies_, at, [&](CandidateStep const& one) {
-            return (wanted_ == Wanted::first_arrival ? is_first_arrival(one) : is_receipt(one)) &&
-                   is_here(one);
-        });
     }
 
     // The time from which an arrival may have gone without an acknowledgement: it needs an event, an outage
@@ -123,6 +124,18 @@ void assume_hold(HistoryState& state, MessageRecord& message, InstanceNumber ins
             ArrivalSearch(state, message, copies, instance, now, now, Wanted::first_arrival).find();
         if (!candidates.empty()) record_step(state, message, candidates, candidates.front().step, Logged::no);
     }
+}
+
+void assume_held_resend(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime now) {
+    auto const since = std::max(state.chronology.time_of(message.key.event), now.after_seconds(-grace));
+    auto const until = std::min(now, message.acknowledged_at);
+    if (state.parameters().resend_after.empty() || until < since) return;
+    Copies resent{
+        .part = Part::message, .origin = message.sender.database, .at = message.sent_at, .waiting = 1};
+    ArrivalSearch search(state, message, resent, instance, now, now, Wanted::first_arrival);
+    for (auto const at : retry_times(state.chronology, since, until))
+        if (auto const candidates = search.arrivals_at(at); !candidates.empty())
+            record_step(state, message, candidates, candidates.front().step, Logged::no);
 }
 
 void excuse_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,

@@ -31,6 +31,10 @@ void assume_arrival(HistoryState& state, MessageRecord& message, Copies& copies,
 /// have been held.
 void assume_hold(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime now);
 
+/// The same for a recent resend within the sender's instance, which may have been held before the message's
+/// last attempt or its acknowledgement.
+void assume_held_resend(HistoryState& state, MessageRecord& message, InstanceNumber instance, UtcTime now);
+
 /// For a step that has another explanation too: keeps a copy that may have arrived, but requires no retry.
 void excuse_arrival(HistoryState& state, MessageRecord& message, Copies& copies, InstanceNumber instance,
                     UtcTime now);

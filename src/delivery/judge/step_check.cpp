@@ -100,6 +100,8 @@ enum class Omission : std::uint8_t {
     hold,
     // A `hold` and its `duplicate`, or arrivals in two databases.
     two_arrivals,
+    // The `hold` of an earlier resend, although the sender's copy has taken later steps or is gone.
+    held_resend,
 };
 
 // Those that assume the least come first.
@@ -111,7 +113,8 @@ constexpr std::array omissions = {Omission::none,
                                   Omission::covering_step,
                                   Omission::covered_arrival,
                                   Omission::hold,
-                                  Omission::two_arrivals};
+                                  Omission::two_arrivals,
+                                  Omission::held_resend};
 
 class StepCheck {
 public:
@@ -164,6 +167,7 @@ private:
                 return is_acknowledgement && step_.kind == ObservationKind::acknowledge && is_at_sender();
             case Omission::hold: return is(ObservationKind::duplicate);
             case Omission::two_arrivals: return is_acknowledgement;
+            case Omission::held_resend: return is_acknowledgement || is(ObservationKind::deliver);
         }
         return false;
     }
@@ -189,6 +193,7 @@ private:
                 assume_first_arrival();
                 assume_arrivals_at(instance_);
                 break;
+            case Omission::held_resend: assume_held_resend(state_, message_, instance_, step_.at); break;
         }
     }
 

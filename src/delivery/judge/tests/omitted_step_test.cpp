@@ -345,5 +345,108 @@ TEST_F(ValidatorTest, LetsAnOmittedResendThatIsDroppedAgainEndADelay) {
     EXPECT_EQ(sends_during_the_delay({}), "2 DELAY-1");
 }
 
+TEST_F(ValidatorTest, LetsAnOmittedDuplicateEndADelayBeforeItsAcknowledgement) {
+    auto const sends_during_the_delay = [&](std::vector<Seconds> resend_after) {
+        parts.parameters = {.resend_after = std::move(resend_after)};
+        set_up_local({route("Local")}, {send(0, "m"), drop_route(5, "Local"), send(10, "n"),
+                                        create_route(15, route("Local")), send(30, "o")});
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"), step(10, "shop", "n", Kind::delay),
+                        answer(25, "shop", Kind::pin, guid_1), step(30, "shop", "o", Kind::hold, "Parts")});
+    };
+    EXPECT_EQ(sends_during_the_delay({20}), "permitted");
+    EXPECT_EQ(sends_during_the_delay({}), "3 DELAY-1");
+}
+
+TEST_F(ValidatorTest, LetsAnOmittedHoldFollowAnOmittedEndOfADelay) {
+    auto const logs_nothing_for_o = [&](std::vector<Seconds> resend_after) {
+        parts.parameters.resend_after = std::move(resend_after);
+        set_up_local({route("Local")}, {send(0, "m"), drop_route(5, "Local"), send(10, "n"),
+                                        create_route(15, route("Local")), send(30, "o")});
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"), step(10, "shop", "n", Kind::delay)});
+    };
+    EXPECT_EQ(logs_nothing_for_o({20}), "permitted");
+    EXPECT_EQ(logs_nothing_for_o({}), "missing SEND-1");
+}
+
+// Each attempt picks one of the routes' identifiers, and only the first has a database (CHOOSE-1).
+TEST_F(ValidatorTest, LetsAnOmittedResendStartADelayWhileTheNetworkIsUnchanged) {
+    auto const is_delayed_after_the_pin = [&](std::vector<Seconds> resend_after) {
+        parts.parameters = {.resend_after = std::move(resend_after)};
+        set_up_local({route("One").to("OrderParts").with(guid_1), route("Two").to("OrderParts").with(guid_2)},
+                     {send(0, "m"), send(30, "n")});
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"), answer(20, "shop", Kind::pin, guid_1),
+                        step(30, "shop", "n", Kind::delay)});
+    };
+    EXPECT_EQ(is_delayed_after_the_pin({4}), "permitted");
+    EXPECT_THAT(is_delayed_after_the_pin({}), StartsWith("2 "));
+}
+
+// After the route changes, a resend of n can reach Other, which holds it because it lacks m.
+TEST_F(ValidatorTest, InfersAHoldInASecondDatabaseAfterTheMessageIsAcknowledged) {
+    auto const is_refused = [&](Seconds route_changes_at) {
+        parts.parameters = {};
+        auto const to = [](std::string identifier) {
+            return route("Out").to("OrderParts").with(std::move(identifier));
+        };
+        parts.instances = {instance(
+            "shop",
+            {database("Shop").identified_by(guid_3).offering({"Orders"}).routing_by({to(guid_1)}),
+             target(guid_1).routing_by({route("Local")}),
+             database("Other").identified_by(guid_2).offering({"OrderParts"}).routing_by({route("Local")})})};
+        parts.events = {send(0, "m"), send(1, "n"), alter_route(route_changes_at, to(guid_2)), end(30)};
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"),
+                        step(1, "shop", "n", Kind::deliver, "Parts"), answer(20, "shop", Kind::pin, guid_1),
+                        answer(20, "shop", Kind::acknowledge, {}, "n"),
+                        answer(30, "shop", Kind::refuse, guid_2, "n")});
+    };
+    EXPECT_EQ(is_refused(10), "permitted");
+    EXPECT_EQ(is_refused(25), "4 ACK-1");
+    parts.events[2].at = start.after_seconds(10);
+    EXPECT_EQ(
+        verdict({step(0, "shop", "m", Kind::deliver, "Parts"), step(1, "shop", "n", Kind::deliver, "Parts"),
+                 step(15, "shop", "m", Kind::deliver, "Other"), answer(20, "shop", Kind::pin, guid_1),
+                 answer(20, "shop", Kind::acknowledge, {}, "n"),
+                 step(30, "shop", "n", Kind::deliver, "Other")}),
+        "permitted");
+}
+
+// n can have been held only before m was delivered, and so before its own last attempt.
+TEST_F(ValidatorTest, InfersAHoldBeforeALaterAttempt) {
+    parts.parameters = {};
+    set_up_local(
+        {}, {send(0, "m"), send(1, "n"), create_route(10, route("Local")), drop_route(20, "Local"), end(30)});
+    History const delayed = {step(0, "shop", "m", Kind::delay), step(1, "shop", "n", Kind::delay)};
+    EXPECT_EQ(
+        verdict(joined({delayed,
+                        {step(15, "shop", "m", Kind::deliver, "Parts"), step(25, "shop", "n", Kind::delay),
+                         answer(30, "shop", Kind::pin, guid_1, "n")}})),
+        "permitted");
+    EXPECT_EQ(verdict(joined({delayed, {answer(5, "shop", Kind::pin, guid_1, "n")}})), "2 ACK-1");
+}
+
+TEST_F(ValidatorTest, LetsAnOmittedHoldEndADelayEarlyOnlyIfTheBrokerRetriesEarly) {
+    parts.parameters.resend_after = {4};
+    set_up_local({}, {send(0, "m"), send(1, "n"), event(1, SendMessage{"other", 1}),
+                      create_route(10, route("Local")), send(30, "o")});
+    add_second_conversation();
+    History const delayed = {step(0, "shop", "m", Kind::delay), step(1, "shop", "n", Kind::delay),
+                             step(1, "shop", "other", Kind::delay)};
+    History const held = {step(30, "shop", "o", Kind::hold, "Parts")};
+    EXPECT_EQ(verdict(joined({delayed, held})), "3 DELAY-1");
+    EXPECT_EQ(verdict(joined({delayed, {step(8, "shop", "other", Kind::delay)}, held})), "permitted");
+}
+
+TEST_F(ValidatorTest, AcceptsTheAcknowledgementOfALocalResendAfterTheSenderHasMoved) {
+    set_up_local({route("Local")}, {send(0, "m"), event(25, DatabaseMoved{{at_shop, "Shop"}, 1}), end(300)});
+    parts.parameters = {};
+    parts.instances.push_back(instance("away", {}));
+    auto const repeated_at = [&](Seconds when) {
+        return verdict({step(0, "shop", "m", Kind::deliver, "Parts"), answer(20, "shop", Kind::pin, guid_1),
+                        answer(when, "shop", Kind::drop)});
+    };
+    EXPECT_EQ(repeated_at(110), "permitted");
+    EXPECT_EQ(repeated_at(112), "2 ACK-1");
+}
+
 }  // namespace
 }  // namespace ssbroute::validator_test
