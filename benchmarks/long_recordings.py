@@ -60,8 +60,10 @@ def stores(count: int) -> Json:
 
 
 def restores(count: int) -> Json:
-    return timeline(pair(), count, lambda cycle, second: [
-        event(second, "identifier-changed", instance="store", database="Data", service_broker_guid=identifier(cycle + 2))], lambda cycle: {})
+    def restore(cycle: int, second: int) -> list[Json]:
+        return [event(second, "identifier-changed", instance="store", database="Data", service_broker_guid=identifier(cycle + 2))]
+
+    return timeline(pair(), count, restore, lambda cycle: {})
 
 
 def record(program: Path, path: Path, given: Json) -> list[Any]:

@@ -28,6 +28,16 @@ constexpr std::size_t rounds_established = 4;
 // Two quiet periods with the default waits, and the tolerance of a hop.
 constexpr delivery::Seconds final_pause = 310;
 
+Route route_to(Address address, std::string name, std::optional<ServiceName> service = std::nullopt,
+               std::optional<BrokerIdentifier> identifier = std::nullopt) {
+    return {std::move(name), std::move(service), identifier, {}, std::move(address), {}};
+}
+
+template <typename Value>
+bool has(std::vector<Value> const& values, Value const& value) {
+    return std::find(values.begin(), values.end(), value) != values.end();
+}
+
 class Embedding {
 public:
     Embedding(std::vector<Round> const& rounds, std::vector<Probe> const& probes)
@@ -70,11 +80,9 @@ private:
 
     InstanceNumber add_host(std::string name, Address const& address) {
         for (InstanceNumber i = 0; i < hosts_.size(); ++i)
-            if (std::count(hosts_[i].parts.addresses.begin(), hosts_[i].parts.addresses.end(), address) > 0)
-                return i;
+            if (has(hosts_[i].parts.addresses, address)) return i;
         hosts_.push_back({std::move(name), {.addresses = {address}}});
-        hosts_.back().parts.database("msdb").routes = {
-            {"AutoCreatedLocal", {}, {}, {}, Address("LOCAL"), {}}};
+        hosts_.back().parts.database("msdb").routes = {route_to(Address("LOCAL"), "AutoCreatedLocal")};
         return hosts_.size() - 1;
     }
 
@@ -139,21 +147,17 @@ private:
         if (host.databases.size() <= 2) return;
         auto& routes = host.database("msdb").routes;
         for (auto const& service : services_)
-            routes.push_back({fmt::format("First{}", routes.size()),
-                              service,
-                              host.databases[1].service_broker_guid,
-                              {},
-                              Address("LOCAL"),
-                              {}});
+            routes.push_back(route_to(Address("LOCAL"), fmt::format("First{}", routes.size()), service,
+                                      host.databases[1].service_broker_guid));
     }
 
     // ---- conversations
 
-    // An incoming message comes from an instance whose only other route leads here.
+    // An incoming message comes from an instance whose catch-all route leads here.
     Endpoint upstream() {
         auto const place = home(identifier_numbered(997), add_host("upstream", address_of("upstream")), {});
         hosts_[place.instance].parts.database(place.database).routes = {
-            {"ToHere", {}, {}, {}, address_of(name_of_here), {}}};
+            route_to(address_of(name_of_here), "ToHere")};
         return place;
     }
 
@@ -186,8 +190,7 @@ private:
         if (is_reply || takes_over) send(second_message_at, number, message.sent_by);
         if (takes_over) established_ = {number, probe.round};
         // Otherwise only the first of a service's messages would request a route.
-        if (std::count(probe.permitted.begin(), probe.permitted.end(), Outcome(Delay{RouteRequest::made})) >
-                0 &&
+        if (has(probe.permitted, Outcome(Delay{RouteRequest::made})) &&
             hosts_[here].parts.pending_route_requests.empty() &&
             requests_.emplace(probe.round, message.to_service_name).second)
             add(request_ends_at, delivery::RequestEnded{here, message.to_service_name});
@@ -195,16 +198,13 @@ private:
 
     void add_return_routes(ServiceName const& caller, Endpoint const& place) {
         hosts_[place.instance].parts.database(place.database).services.push_back(caller);
-        for (InstanceNumber i = 0; i < hosts_.size(); ++i)
+        for (InstanceNumber i = 0; i < hosts_.size(); ++i) {
+            auto const address =
+                i == place.instance ? Address("LOCAL") : address_of(hosts_[place.instance].name);
             for (auto& database : hosts_[i].parts.databases)
                 if (i == here || database.name != "msdb")
-                    database.routes.push_back(
-                        {"To" + caller.text(),
-                         caller,
-                         {},
-                         {},
-                         i == place.instance ? Address("LOCAL") : address_of(hosts_[place.instance].name),
-                         {}});
+                    database.routes.push_back(route_to(address, "To" + caller.text(), caller));
+        }
     }
 
     std::vector<Round> const& rounds_;

@@ -41,8 +41,9 @@ class RouteCache:
         return min((route.lifetime for route in named + general if route.lifetime), default=None)
 
     def invalidate(self, database: Database, old: Route | None, new: Route | None) -> None:
-        for route in filter(None, (old, new)):
-            self.forget(database, None if is_general(route) else route.remote_service_name)
+        for route in (old, new):
+            if route:
+                self.forget(database, None if is_general(route) else route.remote_service_name)
 
     def forget(self, database: Database, service: str | None) -> None:
         """Removes the database's entries for one service, or for all."""
