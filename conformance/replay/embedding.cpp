@@ -30,7 +30,7 @@ constexpr delivery::Seconds final_pause = 310;
 
 Route route_to(Address address, std::string name, std::optional<ServiceName> service = std::nullopt,
                std::optional<BrokerIdentifier> identifier = std::nullopt) {
-    return {std::move(name), std::move(service), identifier, {}, std::move(address), {}};
+    return {std::move(name), std::move(service), std::move(identifier), {}, std::move(address), {}};
 }
 
 template <typename Value>
@@ -155,7 +155,7 @@ private:
 
     // An incoming message comes from an instance whose catch-all route leads here.
     Endpoint upstream() {
-        auto const place = home(identifier_numbered(997), add_host("upstream", address_of("upstream")), {});
+        auto place = home(identifier_numbered(997), add_host("upstream", address_of("upstream")), {});
         hosts_[place.instance].parts.database(place.database).routes = {
             route_to(address_of(name_of_here), "ToHere")};
         return place;

@@ -188,7 +188,8 @@ std::vector<Candidate> candidates() {
         std::vector<Words> setups = {{}};
         if (golden.scenario.message().sent_by == SentBy::initiator) setups.push_back({"as-reply"});
         if (golden.id.starts_with("examples/"))
-            for (auto setup : std::vector(setups)) setups.emplace_back(setup).emplace_back("long-name");
+            for (auto const& setup : std::vector(setups))
+                setups.emplace_back(setup).emplace_back("long-name");
         for (auto const& setup : setups) {
             Replay const base{golden.id, setup};
             if (auto const scenario = base.scenario().value(); probes_of(scenario, {{}}))
