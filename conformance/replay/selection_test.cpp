@@ -81,8 +81,8 @@ public:
         Kinds kinds;
     };
 
-    Candidate(Replay base, ScenarioParts const& golden)
-        : base(std::move(base)), size(size_of(golden)), golden_(golden) {
+    Candidate(Replay replay, ScenarioParts const& golden)
+        : base(std::move(replay)), size(size_of(golden)), golden_(golden) {
         for (auto const& variation : variations_of(golden)) {
             if (variation.route && !matters(variation)) continue;
             auto const probes = probes_of(golden, variation.rounds);
