@@ -225,6 +225,8 @@ public:
     [[nodiscard]] bool is_object_in_doubt(Change const& change) const;
     /// Whether the change creates an object that the catalog has, or changes one that it lacks.
     [[nodiscard]] bool conflicts_with(Change const& change) const;
+    /// Whether the change creates a queue that scripts have already created. Empty if that is in doubt.
+    [[nodiscard]] std::optional<bool> duplicates_queue(Change const& change) const;
     [[nodiscard]] bool may_reject(Change const& change) const;
     /// Whether the change concerns Service Broker objects, or a database that this server has or had.
     [[nodiscard]] bool is_concerned_by(Change change) const;

@@ -248,9 +248,15 @@ bool Server::conflicts_with(Change const& change) const {
     }
 }
 
+std::optional<bool> Server::duplicates_queue(Change const& change) const {
+    bool const creates_queue = change.aspect == Aspect::queue && change.action == Action::adds;
+    if (!creates_queue || !knows_queues_and_contracts(change.database)) return false;
+    return has_queue(change.database, change.schema, change.object);
+}
+
 bool Server::may_reject(Change const& change) const {
     bool const adds = change.action == Action::adds;
-    if (doubt_on_object(change) != nullptr ||
+    if (doubt_on_object(change) != nullptr || duplicates_queue(change).value_or(true) ||
         is_object_in_doubt({Aspect::database, Action::alters, change.database}))
         return true;
     if (is_endpoint_aspect(change.aspect))

@@ -288,6 +288,8 @@ Session::Result Session::apply(Statement const& statement, bool is_settled) {
         record_attempt({.database = setting->database->text}, statement.place);
     if (has_doubted_reference(statement))
         result.may_fail = {statement.place, "a statement whose queue or service may be missing"};
+    if (any_change([&](Change const& one) { return !catalog.duplicates_queue(one).has_value(); }))
+        result.may_fail = {statement.place, "CREATE QUEUE for a queue that may exist"};
     Changes still_doubted;
     bool is_error_uncertain = false;
     for (auto const& change : changes) {

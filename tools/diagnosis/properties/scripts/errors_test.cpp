@@ -74,6 +74,17 @@ TEST(Duplicate, IsNotReportedUnlessTheObjectCertainlyExists) {
         EXPECT_THAT(remarks_after(script), IsEmpty()) << script;
 }
 
+TEST(Duplicate, ThatIsOnlyPossibleMayRunTheCatchBlock) {
+    auto const tried = [](std::string const& statements) {
+        return verdicts_after("BEGIN TRY " + statements + " END TRY BEGIN CATCH DROP ROUTE Out END CATCH");
+    };
+    EXPECT_EQ(tried(perhaps + "CREATE QUEUE StockQueue"), "++?");
+    EXPECT_EQ(tried(perhaps + "CREATE QUEUE Q CREATE QUEUE Q"), "++?");
+    EXPECT_EQ(tried("WHILE EXISTS (SELECT * FROM dbo.Flags) CREATE QUEUE Q"), "++?");
+    EXPECT_EQ(tried(perhaps + "CREATE QUEUE Q"), "+++");
+    EXPECT_EQ(tried("IF OBJECT_ID('StockQueue') IS NULL CREATE QUEUE StockQueue"), "+++");
+}
+
 TEST(Duplicate, IsNotReportedAfterASkippedTeardown) {
     std::string const demo = "CREATE QUEUE Q" + terms +
                              "CREATE SERVICE S ON QUEUE Q BEGIN DIALOG @h FROM SERVICE S TO SERVICE 'S' "
