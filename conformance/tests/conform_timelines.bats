@@ -186,6 +186,7 @@ SH
     own_timeline "$(to_port 1), $(to_port 2)" "$(burst 11)"
     run -1 conform --timelines --cases own.json --impl "$as_set" --no-strict
     shows 'histories are missing'
+    run -0 conform --timelines --cases own.json --impl "${SSBROUTE@Q} serve"
     # Here only the acknowledgements have a choice, so the histories that were found show no gap.
     own_timeline "$(to_port 1)" "$(burst 11)"
     sed -i 's|"TCP://shop:1"\]|"TCP://shop:1", "TCP://shop:2"]|; s|{"name": "Back"|{"name": "Other", "address": "TCP://shop:2"}, &|' own.json
@@ -258,7 +259,7 @@ sent=$(step shop '"send", "address": "TCP://store:4022"')
     list 10 misdelivers
     run -0 conform --timelines --cases own.jsonl --impl "$loses" --known known.txt --max-failures 1
     echo 'complete timelines edition 10' >known.txt
-    run -1 conform --timelines --cases own.jsonl --impl "$(always '{"unsupported": "no"}')" --known known.txt --max-failures 1
+    run -1 conform --timelines --cases own.jsonl --impl "$router" --known known.txt --max-failures 1
     shows 'add `unsupported own/one`'
     shows_not 'own/two'
 }

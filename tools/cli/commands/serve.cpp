@@ -1,6 +1,9 @@
 #include "cli/commands/serve.hpp"
 
+#include <optional>
 #include <string>
+#include <utility>
+#include <vector>
 
 #include "cli/text/output.hpp"
 #include "conformance/verdicts/outcome_verdict.hpp"
@@ -43,26 +46,32 @@ OrderedJson reply(formats::Question const& question, QuestionOptions const& opti
     return line;
 }
 
+// Every history, unless there are too many.
+std::optional<std::vector<delivery::History>> all_histories(delivery::Timeline const& timeline,
+                                                            ProfileOverTime const& profile) {
+    // The search polls before and after each choice. N paths have at most 4 N such states.
+    delivery::Bounds bounds;
+    bounds.is_canceled = [left = 4 * bounds.histories]() mutable { return left-- == 0; };
+    auto found = delivery::explore(timeline, profile, bounds);
+    if (found.end != delivery::Histories::End::complete) return std::nullopt;
+    return std::move(found.histories);
+}
+
 // Histories are told by what can be observed of them.
 OrderedJson reply(formats::TimelineQuestion const& question, QuestionOptions const& options,
                   ProfileOverTime const& profile) {
     using formats::Account;
     auto line = formats::answer_to(question.id);
-    if (options.seed) {
-        delivery::History history;
-        delivery::sample(question.timeline, *options.seed, profile,
-                         [&](delivery::Observation const& one) { history.push_back(one); });
-        line["history"] = formats::write_history(history, Account::observable);
+    if (auto const all = options.seed ? std::nullopt : all_histories(question.timeline, profile)) {
+        line["histories"] = OrderedJson::array();
+        for (auto const& history : *all)
+            line["histories"].push_back(formats::write_history(history, Account::observable));
         return line;
     }
-    auto const found = delivery::explore(question.timeline, profile);
-    if (found.end != delivery::Histories::End::complete) {
-        line["unsupported"] = "the timeline has too many states or histories; use --sample";
-        return line;
-    }
-    line["histories"] = OrderedJson::array();
-    for (auto const& history : found.histories)
-        line["histories"].push_back(formats::write_history(history, Account::observable));
+    delivery::History history;
+    delivery::sample(question.timeline, options.seed.value_or(0), profile,
+                     [&](delivery::Observation const& one) { history.push_back(one); });
+    line["history"] = formats::write_history(history, Account::observable);
     return line;
 }
 
