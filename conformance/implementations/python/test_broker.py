@@ -236,14 +236,17 @@ class PlantedBugs(unittest.TestCase):
         for name in ("never-resends", "queue-lost-at-failover"):
             for level in ([], ["--deliveries-only"]):
                 with self.subTest(name, level=level):
-                    status, report = conform(["--deviate", name, *level], "--network-timeout", "300", "--max-failures", "1")
+                    status, report = conform(["--deviate", name, *level], "--network-timeout", "300", "--max-failures", "2")
                     self.assertEqual(status, 1)
                     self.assertTrue(any(case.get("violated_rule") for case in report["cases"]))
 
     def test_deliveries_reveal_the_bugs_that_applications_see(self):
         for name in VISIBLE_TO_APPLICATIONS:
             with self.subTest(name):
-                self.violations(1, "--deviate", name, "--deliveries-only")
+                # The first failure may be one that an undeclared reading permits, which names no rule.
+                status, report = conform(["--deviate", name, "--deliveries-only"], "--max-failures", "2")
+                self.assertEqual(status, 1)
+                self.assertTrue(any(case.get("violated_rule") for case in report["cases"]))
 
 
 class Adapter(unittest.TestCase):
