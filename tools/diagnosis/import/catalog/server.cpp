@@ -268,6 +268,9 @@ Complaints Server::drop_database(std::string_view database, Place const& place) 
         if (!is_built_in(service)) dropped_with_[service.text()] = dropped;
     });
     remove_senders(database, "", place);
+    auto const key = ascii::lower(database);
+    for (auto one = contracts_.lower_bound({key, ""}); one != contracts_.end() && one->first == key;)
+        one = contracts_.erase(one);
     databases_.remove(database);
     return {};
 }

@@ -81,10 +81,7 @@ public:
     void operator()(BeginDialog const& one) { add_dialog(one, module_); }
     void operator()(CreateEventNotification const& one);
     void operator()(DropSender const& one);
-    void operator()(CreateContract const& one) {
-        session_.server().create_contract(scope().database, known_name(one.contract));
-        if (paths_.doubt() == nullptr) report(session_.record_creation(*statement_));
-    }
+    void operator()(CreateContract const& one);
     void operator()(DropContract const& one);
     void operator()(AlterQueue const& /*one*/) { check_references(); }
     void operator()(Module const& one);
@@ -522,6 +519,16 @@ void Interpreter::operator()(UseDatabase const& one) {
     if (!session_.server().has_database(name))
         teardown_.add(session_.server(), {Aspect::database, Action::adds, name});
     if (report(require_database(session_.server(), name))) scope().database = session_.server().spelled(name);
+}
+
+void Interpreter::operator()(CreateContract const& one) {
+    auto& catalog = session_.server();
+    auto const& database = scope().database;
+    bool const may_exist =
+        catalog.knows_queues_and_contracts(database) && catalog.may_have_contract(database, one.contract);
+    catalog.create_contract(database, known_name(one.contract));
+    if (paths_.doubt() == nullptr && !report(session_.record_creation(*statement_))) return;
+    if (may_exist) may_fail({place(), "CREATE CONTRACT for a contract that may exist"});
 }
 
 void Interpreter::operator()(DropContract const& one) {

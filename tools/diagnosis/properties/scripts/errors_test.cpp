@@ -83,6 +83,11 @@ TEST(Duplicate, ThatIsOnlyPossibleMayRunTheCatchBlock) {
     EXPECT_EQ(tried("WHILE EXISTS (SELECT * FROM dbo.Flags) CREATE QUEUE Q"), "++?");
     EXPECT_EQ(tried(perhaps + "CREATE QUEUE Q"), "+++");
     EXPECT_EQ(tried("IF OBJECT_ID('StockQueue') IS NULL CREATE QUEUE StockQueue"), "+++");
+    EXPECT_EQ(tried(terms + perhaps + terms), "++?");
+    EXPECT_EQ(tried(perhaps + terms + terms), "++?");
+    EXPECT_EQ(tried(perhaps + terms), "+++");
+    EXPECT_EQ(tried(perhaps + "DROP CONTRACT Terms" + terms), "+++");
+    EXPECT_EQ(tried(terms + "DROP CONTRACT Terms" + terms), "+++");
 }
 
 TEST(Duplicate, IsNotReportedAfterASkippedTeardown) {
@@ -104,6 +109,14 @@ TEST(AddContract, NeedsTheContract) {
     EXPECT_THAT(remarks_after(terms + add), IsEmpty());
     EXPECT_THAT(remarks_after(perhaps + terms + add), IsEmpty());
     EXPECT_THAT(remarks_after(terms + "BEGIN TRAN DROP CONTRACT Terms ROLLBACK" + add), IsEmpty());
+}
+
+TEST(DropDatabase, DropsOnlyItsOwnContracts) {
+    std::string const service = " CREATE QUEUE Q CREATE SERVICE S ON QUEUE Q (Terms)";
+    EXPECT_THAT(
+        remarks_after(terms + "USE master DROP DATABASE Store CREATE DATABASE Store USE Store" + service),
+        ElementsAre(HasSubstr("contract 'Terms' does not exist")));
+    EXPECT_THAT(remarks_after(terms + "CREATE DATABASE Shop DROP DATABASE Shop" + service), IsEmpty());
 }
 
 TEST(LateDefinition, PutsItsBatchInDoubt) {
