@@ -43,6 +43,12 @@ bool only_stops(std::vector<Statement> const& statements) {
            !concerns_routing(statements);
 }
 
+bool drops_broker_object(Change const& change) {
+    return change.action == Action::removes &&
+           (change.aspect == Aspect::route || change.aspect == Aspect::service ||
+            change.aspect == Aspect::queue || change.aspect == Aspect::bindings);
+}
+
 bool is_start_server(Connection const& connection) {
     return diagnosis::is_loopback_host(connection.host) && !connection.instance && !connection.port;
 }
@@ -155,7 +161,7 @@ private:
         if (paths_.doubt() == nullptr)
             report(session_.missing_references(*statement_));
         else if (!teardown_.has_begun() && session_.may_be_rejected(*statement_))
-            may_fail(Doubt(*paths_.doubt()));
+            may_be_rejected(Doubt(*paths_.doubt()));
     }
     // Skips a change that undoes the script's own setup, and puts any other in doubt.
     void tear_down(Change const& change);
@@ -220,6 +226,8 @@ private:
     void report(Reported remark, bool ends_batch = false);
     void fail(Place const& at);
     void may_fail(Doubt const& cause);
+    // A possible error in the current statement can end the batch wherever a certain one can.
+    void may_be_rejected(Doubt const& cause);
 
     ScriptStart const& start_;
     Servers& servers_;
@@ -506,6 +514,17 @@ void Interpreter::may_fail(Doubt const& cause) {
     if (!may_have_failed_) may_have_failed_ = cause;
 }
 
+void Interpreter::may_be_rejected(Doubt const& cause) {
+    may_fail(cause);
+    if (catch_block_) return;
+    auto const changes = changes_of(*statement_, scope().database);
+    if (changes.size() == 1 && drops_broker_object(changes.front()))
+        paths_.fork(batch_end_,
+                    {place(), "the rest of the batch after DROP of an object that may be missing"});
+    else if (scope().options.aborts_on_error)
+        paths_.fork(batch_end_, {place(), "a possible error after SET XACT_ABORT ON"});
+}
+
 // --- statements ---
 
 void Interpreter::operator()(UseDatabase const& one) {
@@ -528,7 +547,7 @@ void Interpreter::operator()(CreateContract const& one) {
         catalog.knows_queues_and_contracts(database) && catalog.may_have_contract(database, one.contract);
     catalog.create_contract(database, known_name(one.contract));
     if (paths_.doubt() == nullptr && !report(session_.record_creation(*statement_))) return;
-    if (may_exist) may_fail({place(), "CREATE CONTRACT for a contract that may exist"});
+    if (may_exist) may_be_rejected({place(), "CREATE CONTRACT for a contract that may exist"});
 }
 
 void Interpreter::operator()(DropContract const& one) {
@@ -582,7 +601,8 @@ void Interpreter::change_catalog() {
         auto result = session_.apply(statement, is_certain);
         if (report(std::move(result.complaints)))
             for (auto const& change : changes) teardown_.add(session_.server(), change);
-        if (result.may_fail) may_fail(*result.may_fail);
+        // A statement that is settled by its guard does not end the batch.
+        if (result.may_fail) is_certain ? may_fail(*result.may_fail) : may_be_rejected(*result.may_fail);
     };
     if (changes.size() == 1) return apply(*statement_, is_settled(changes.front()));
     // The options of one ALTER DATABASE are settled separately.

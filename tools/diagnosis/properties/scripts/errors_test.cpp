@@ -37,6 +37,29 @@ TEST(DropOfAMissingObject, PutsTheRestOfItsBatchInDoubt) {
     }
 }
 
+TEST(DropOfAnObjectThatMayBeMissing, PutsTheRestOfItsBatchInDoubt) {
+    for (std::string const object : {"ROUTE", "SERVICE", "QUEUE", "REMOTE SERVICE BINDING"}) {
+        auto const drop = perhaps + "DROP " + object + " Gone ";
+        EXPECT_EQ(verdicts_after(drop + "DROP ROUTE Out"), "++?") << object;
+        EXPECT_EQ(verdicts_after(drop + "\nGO\nDROP ROUTE Out"), "++-") << object;
+    }
+    auto const after = [](std::string const& drop) {
+        return verdicts_after("ALTER QUEUE StockQueue WITH STATUS = OFF" + perhaps + "DROP ROUTE Out " +
+                              drop + " ALTER QUEUE StockQueue WITH STATUS = ON");
+    };
+    EXPECT_EQ(after("DROP ROUTE Out"), "?+-");
+    EXPECT_EQ(after("IF EXISTS (SELECT * FROM sys.routes WHERE name = 'Out') DROP ROUTE Out"), "++-");
+    EXPECT_EQ(after("BEGIN TRY DROP ROUTE Out END TRY BEGIN CATCH END CATCH"), "++-");
+    EXPECT_EQ(after(""), "++?");
+}
+
+TEST(XactAbort, LetsAPossibleErrorEndTheBatch) {
+    auto const duplicate = perhaps + "CREATE QUEUE StockQueue DROP ROUTE Out";
+    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON" + duplicate), "++?");
+    EXPECT_EQ(verdicts_after(duplicate), "++-");
+    EXPECT_EQ(verdicts_after("SET XACT_ABORT ON" + perhaps + "CREATE QUEUE Spare DROP ROUTE Out"), "++-");
+}
+
 TEST(OtherErrors, EndOnlyTheirStatement) {
     for (std::string const statement :
          {"DROP QUEUE StockQueue", "ALTER QUEUE Gone WITH STATUS = ON", "CREATE QUEUE StockQueue"})
