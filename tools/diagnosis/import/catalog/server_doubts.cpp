@@ -249,8 +249,9 @@ bool Server::conflicts_with(Change const& change) const {
 }
 
 std::optional<bool> Server::duplicates_queue(Change const& change) const {
-    bool const creates_queue = change.aspect == Aspect::queue && change.action == Action::adds;
-    if (!creates_queue || !knows_queues_and_contracts(change.database)) return false;
+    if (change.aspect != Aspect::queue || change.action != Action::adds) return false;
+    if (change.database.empty() || change.object.empty()) return std::nullopt;
+    if (!knows_queues_and_contracts(change.database)) return false;
     return has_queue(change.database, change.schema, change.object);
 }
 

@@ -544,7 +544,8 @@ void Interpreter::operator()(CreateContract const& one) {
     auto& catalog = session_.server();
     auto const& database = scope().database;
     bool const may_exist =
-        catalog.knows_queues_and_contracts(database) && catalog.may_have_contract(database, one.contract);
+        database.empty() || has_unknown_text(one.contract) ||
+        (catalog.knows_queues_and_contracts(database) && catalog.may_have_contract(database, one.contract));
     catalog.create_contract(database, known_name(one.contract));
     if (paths_.doubt() == nullptr && !report(session_.record_creation(*statement_))) return;
     if (may_exist) may_be_rejected({place(), "CREATE CONTRACT for a contract that may exist"});

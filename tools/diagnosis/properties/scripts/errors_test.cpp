@@ -106,6 +106,9 @@ TEST(Duplicate, ThatIsOnlyPossibleMayRunTheCatchBlock) {
     EXPECT_EQ(tried("WHILE EXISTS (SELECT * FROM dbo.Flags) CREATE QUEUE Q"), "++?");
     EXPECT_EQ(tried(perhaps + "CREATE QUEUE Q"), "+++");
     EXPECT_EQ(tried("IF OBJECT_ID('StockQueue') IS NULL CREATE QUEUE StockQueue"), "+++");
+    EXPECT_EQ(tried(perhaps + "USE msdb CREATE QUEUE TillQueue").back(), '?');
+    EXPECT_EQ(tried("EXEC ('CREATE QUEUE [' + @name + ']')").back(), '?');
+    EXPECT_EQ(tried(terms + perhaps + "USE msdb" + terms).back(), '?');
     EXPECT_EQ(tried(terms + perhaps + terms), "++?");
     EXPECT_EQ(tried(perhaps + terms + terms), "++?");
     EXPECT_EQ(tried(perhaps + terms), "+++");
