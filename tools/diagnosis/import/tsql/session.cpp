@@ -66,7 +66,8 @@ References references_of(Statement const& statement) {
                                 return References{one.queue, {}, one.contracts};
                             },
                             [](AlterService const& one) {
-                                return References{.contracts = one.added_contracts,
+                                return References{.queue = one.queue,
+                                                  .contracts = one.added_contracts,
                                                   .service = one.service.text};
                             },
                             [](DropContract const& one) {
@@ -211,9 +212,10 @@ bool Session::has_doubted_reference(Statement const& statement) {
     if (!needed.queue && needed.service.empty()) return false;
     auto const& database = needed.database ? needed.database->text : scope().database;
     if (database.empty() || database == unnamed_database) return database.empty();
-    if (!needed.queue)
-        return server().is_object_in_doubt({Aspect::service, Action::alters, database, needed.service});
-    return server().knows_queues_and_contracts(database) &&
+    if (!needed.service.empty() &&
+        server().is_object_in_doubt({Aspect::service, Action::alters, database, needed.service}))
+        return true;
+    return needed.queue && server().knows_queues_and_contracts(database) &&
            !server().has_queue(database, needed.queue->schema, needed.queue->name).has_value();
 }
 
@@ -266,6 +268,11 @@ Session::Result Session::apply(Statement const& statement, bool is_settled) {
     if (!error.empty() && open.fewest > 0) return {{{Severity::error, std::string(error)}}};
     Doubt const in_transaction{statement.place, "a statement that fails if a transaction is still open"};
     if (cause == nullptr && !error.empty()) cause = &in_transaction;
+    Doubt const missing_reference{statement.place, "a statement whose queue or service may be missing"};
+    // If the new queue is missing, the service keeps its old one.
+    if (auto const* altered = std::get_if<AlterService>(&statement.what);
+        cause == nullptr && altered != nullptr && altered->queue && has_doubted_reference(statement))
+        cause = &missing_reference;
     if (cause != nullptr) {
         Result result;
         if (may_be_rejected(statement)) result.may_fail = *cause;
@@ -286,8 +293,7 @@ Session::Result Session::apply(Statement const& statement, bool is_settled) {
     if (has_error(result.complaints)) return result;
     if (auto const* setting = std::get_if<Setting>(&statement.what); setting != nullptr && setting->database)
         record_attempt({.database = setting->database->text}, statement.place);
-    if (has_doubted_reference(statement))
-        result.may_fail = {statement.place, "a statement whose queue or service may be missing"};
+    if (has_doubted_reference(statement)) result.may_fail = missing_reference;
     if (any_change([&](Change const& one) { return !catalog.duplicates_queue(one).has_value(); }))
         result.may_fail = {statement.place, "CREATE QUEUE for a queue that may exist"};
     Changes still_doubted;

@@ -137,6 +137,17 @@ TEST(AddContract, NeedsTheContract) {
     EXPECT_THAT(remarks_after(terms + "BEGIN TRAN DROP CONTRACT Terms ROLLBACK" + add), IsEmpty());
 }
 
+TEST(AlterService, NeedsItsNewQueue) {
+    std::string const disable = "ALTER QUEUE StockQueue WITH STATUS = OFF ";
+    std::string const move = " ALTER SERVICE Stock ON QUEUE Spare ";
+    EXPECT_THAT(remarks_after(move), ElementsAre(HasSubstr("queue 'Spare' does not exist")));
+    EXPECT_EQ(verdicts_after(disable + move), "-++");
+    EXPECT_EQ(verdicts_after(disable + "CREATE QUEUE Spare" + move), "+++");
+    EXPECT_EQ(verdicts_after(disable + perhaps + "CREATE QUEUE Spare" + move +
+                             "ALTER QUEUE Spare WITH STATUS = ON"),
+              "?++");
+}
+
 TEST(DropDatabase, DropsOnlyItsOwnContracts) {
     std::string const service = " CREATE QUEUE Q CREATE SERVICE S ON QUEUE Q (Terms)";
     EXPECT_THAT(
