@@ -344,6 +344,20 @@ TEST(Estates, TheScriptBreaksNothingThatWorked) {
     }));
 }
 
+// A dialog without an identifier may use any load-balanced database that its sender can reach by identifier.
+std::set<std::string> intended_targets(Deployment const& healthy, delivery::Conversation conversation) {
+    auto targets = all_targets(healthy, conversation);
+    if (conversation.to_broker_instance) return targets;
+    for (auto const& database : healthy.databases) {
+        auto const& services = database.services;
+        if (std::find(services.begin(), services.end(), conversation.to_service_name) == services.end())
+            continue;
+        conversation.to_broker_instance = database.guid;
+        targets.merge(simulate(healthy, conversation).targets);
+    }
+    return targets;
+}
+
 // Where a conversation's messages may go: to its targets in the healthy deployment, or where they go already.
 bool stays_within(std::set<std::string> const& targets, std::set<std::string> meant,
                   std::set<std::string> before) {
@@ -373,7 +387,7 @@ TEST(Estates, TheScriptSendsNothingToAnotherTenantOrFromACopy) {
             auto const plan = diagnose_exports(after, omitted).plan;
             after = updated(after, run_script(after, plan));
             for (auto const& one : before.waiting)
-                RC_ASSERT(stays_within(all_targets(after, one), all_targets(healthy, one),
+                RC_ASSERT(stays_within(all_targets(after, one), intended_targets(healthy, one),
                                        all_targets(before, one)));
             for (auto const& one : before.copied)
                 for (auto const& target : all_targets(after, one))
