@@ -204,6 +204,13 @@ private:
     }
     // Whether the statement certainly runs if the supposition holds.
     bool runs_if(Supposition const& supposition);
+    // Whether an enclosing IF skips the statement when it has nothing to change.
+    bool is_guarded(Change change);
+    bool has_truth(OpenCondition const& open, Supposition const& supposition, bool value) {
+        return open.condition != nullptr &&
+               evaluation_on(session_.server(), open.scope).truth(*open.condition, supposition) ==
+                   (value ? Truth::yes : Truth::no);
+    }
     // Whether only the conditions of enclosing IFs can skip the statement.
     [[nodiscard]] bool depends_only_on_conditions() const {
         return paths_.count_waiting() == (open_conditions_.empty() ? 0 : open_conditions_.back().waiting);
@@ -228,6 +235,7 @@ private:
     void may_fail(Doubt const& cause);
     // A possible error in the current statement can end the batch wherever a certain one can.
     void may_be_rejected(Doubt const& cause);
+    void may_end_batch(Place const& at, bool is_drop);
 
     ScriptStart const& start_;
     Servers& servers_;
@@ -495,9 +503,7 @@ void Interpreter::report(Reported remark, bool ends_batch) {
     else
         remarks_.add(std::move(remark));
     fail(at);
-    if ((ends_batch || scope().options.aborts_on_error) && !catch_block_)
-        paths_.fork(batch_end_, {at, ends_batch ? "the rest of the batch after DROP of a missing object"
-                                                : "an error after SET XACT_ABORT ON"});
+    may_end_batch(at, ends_batch);
 }
 
 void Interpreter::fail(Place const& at) {
@@ -516,13 +522,14 @@ void Interpreter::may_fail(Doubt const& cause) {
 
 void Interpreter::may_be_rejected(Doubt const& cause) {
     may_fail(cause);
-    if (catch_block_) return;
     auto const changes = changes_of(*statement_, scope().database);
-    if (changes.size() == 1 && drops_broker_object(changes.front()))
-        paths_.fork(batch_end_,
-                    {place(), "the rest of the batch after DROP of an object that may be missing"});
-    else if (scope().options.aborts_on_error)
-        paths_.fork(batch_end_, {place(), "a possible error after SET XACT_ABORT ON"});
+    may_end_batch(place(), changes.size() == 1 && drops_broker_object(changes.front()));
+}
+
+void Interpreter::may_end_batch(Place const& at, bool is_drop) {
+    if (catch_block_ || (!is_drop && !scope().options.aborts_on_error)) return;
+    paths_.fork(batch_end_, {at, is_drop ? "the rest of the batch if this DROP fails"
+                                         : "an error after SET XACT_ABORT ON"});
 }
 
 // --- statements ---
@@ -599,11 +606,15 @@ void Interpreter::change_catalog() {
         return paths_.doubt() != nullptr && !start_.is_dry_run && runs_if({.due = change});
     };
     auto const apply = [&](Statement const& statement, bool is_certain) {
+        bool const has_guard = is_certain && std::all_of(changes.begin(), changes.end(),
+                                                         [&](Change const& one) { return is_guarded(one); });
         auto result = session_.apply(statement, is_certain);
         if (report(std::move(result.complaints)))
             for (auto const& change : changes) teardown_.add(session_.server(), change);
-        // A statement that is settled by its guard does not end the batch.
-        if (result.may_fail) is_certain ? may_fail(*result.may_fail) : may_be_rejected(*result.may_fail);
+        if (result.may_fail && has_guard)
+            may_fail(*result.may_fail);
+        else if (result.may_fail)
+            may_be_rejected(*result.may_fail);
     };
     if (changes.size() == 1) return apply(*statement_, is_settled(changes.front()));
     // The options of one ALTER DATABASE are settled separately.
@@ -912,11 +923,14 @@ Truth Interpreter::truth(Condition const& condition, If const* statement) {
 bool Interpreter::runs_if(Supposition const& supposition) {
     if (paths_.doubt() == nullptr) return true;
     return depends_only_on_conditions() &&
-           std::all_of(open_conditions_.begin(), open_conditions_.end(), [&](OpenCondition const& one) {
-               return one.condition != nullptr &&
-                      evaluation_on(session_.server(), one.scope).truth(*one.condition, supposition) ==
-                          (one.holds ? Truth::yes : Truth::no);
-           });
+           std::all_of(open_conditions_.begin(), open_conditions_.end(),
+                       [&](OpenCondition const& one) { return has_truth(one, supposition, one.holds); });
+}
+
+bool Interpreter::is_guarded(Change change) {
+    change.action = change.action == Action::adds ? Action::removes : Action::adds;
+    return std::any_of(open_conditions_.begin(), open_conditions_.end(),
+                       [&](OpenCondition const& one) { return has_truth(one, {.due = change}, !one.holds); });
 }
 
 void Interpreter::operator()(If const& one) {

@@ -48,7 +48,10 @@ TEST(DropOfAnObjectThatMayBeMissing, PutsTheRestOfItsBatchInDoubt) {
                               drop + " ALTER QUEUE StockQueue WITH STATUS = ON");
     };
     EXPECT_EQ(after("DROP ROUTE Out"), "?+-");
-    EXPECT_EQ(after("IF EXISTS (SELECT * FROM sys.routes WHERE name = 'Out') DROP ROUTE Out"), "++-");
+    std::string const exists = "EXISTS (SELECT * FROM sys.routes WHERE name = 'Out')";
+    EXPECT_EQ(after("IF " + exists + " DROP ROUTE Out"), "++-");
+    EXPECT_EQ(after("IF NOT " + exists + " PRINT 'gone' ELSE DROP ROUTE Out"), "++-");
+    EXPECT_EQ(after("IF " + exists + " OR EXISTS (SELECT * FROM dbo.Flags) DROP ROUTE Out"), "?+-");
     EXPECT_EQ(after("BEGIN TRY DROP ROUTE Out END TRY BEGIN CATCH END CATCH"), "++-");
     EXPECT_EQ(after(""), "++?");
 }
