@@ -125,6 +125,7 @@ private:
         Scope scope = {};
         bool holds = true;        // false in the later branches
         std::size_t waiting = 0;  // the paths that skip the current branch
+        bool reads_catalog = false;
     };
 
     // --- batches ---
@@ -523,7 +524,8 @@ void Interpreter::may_fail(Doubt const& cause) {
 void Interpreter::may_be_rejected(Doubt const& cause) {
     may_fail(cause);
     auto const changes = changes_of(*statement_, scope().database);
-    may_end_batch(place(), changes.size() == 1 && drops_broker_object(changes.front()));
+    may_end_batch(place(), std::holds_alternative<DropContract>(statement_->what) ||
+                               (changes.size() == 1 && drops_broker_object(changes.front())));
 }
 
 void Interpreter::may_end_batch(Place const& at, bool is_drop) {
@@ -560,6 +562,11 @@ void Interpreter::operator()(CreateContract const& one) {
 
 void Interpreter::operator()(DropContract const& one) {
     if (!servers_.has(session_.server_name())) return;
+    // Queries of sys.service_contracts are not evaluated, so any catalog query counts as the guard.
+    if (paths_.doubt() != nullptr &&
+        std::none_of(open_conditions_.begin(), open_conditions_.end(),
+                     [](OpenCondition const& open) { return open.reads_catalog; }))
+        check_references();
     session_.server().forget_created(scope().database, known_name(one.contract));
     if (paths_.doubt() == nullptr && !teardown_.has_begun() &&
         report(session_.missing_references(*statement_)) &&
@@ -957,6 +964,7 @@ void Interpreter::run_branches(If const& one, Goal end) {
         Doubt const cause{branch.condition.place, "IF " + shortened(shown(branch.condition.text))};
         bool const can_settle = branch.reads.catalog && depends_only_on_conditions();
         open_conditions_.push_back(can_settle ? OpenCondition{&branch.condition, scope()} : OpenCondition());
+        open_conditions_.back().reads_catalog = branch.reads.catalog;
         auto const changes = session_.count_changes();
         perhaps(cause, [&] {
             open_conditions_.back().waiting = paths_.count_waiting();

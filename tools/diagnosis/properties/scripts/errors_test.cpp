@@ -38,7 +38,7 @@ TEST(DropOfAMissingObject, PutsTheRestOfItsBatchInDoubt) {
 }
 
 TEST(DropOfAnObjectThatMayBeMissing, PutsTheRestOfItsBatchInDoubt) {
-    for (std::string const object : {"ROUTE", "SERVICE", "QUEUE", "REMOTE SERVICE BINDING"}) {
+    for (std::string const object : {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "REMOTE SERVICE BINDING"}) {
         auto const drop = perhaps + "DROP " + object + " Gone ";
         EXPECT_EQ(verdicts_after(drop + "DROP ROUTE Out"), "++?") << object;
         EXPECT_EQ(verdicts_after(drop + "\nGO\nDROP ROUTE Out"), "++-") << object;
@@ -115,7 +115,10 @@ TEST(Duplicate, ThatIsOnlyPossibleMayRunTheCatchBlock) {
     EXPECT_EQ(tried(terms + perhaps + terms), "++?");
     EXPECT_EQ(tried(perhaps + terms + terms), "++?");
     EXPECT_EQ(tried(perhaps + terms), "+++");
-    EXPECT_EQ(tried(perhaps + "DROP CONTRACT Terms" + terms), "+++");
+    EXPECT_EQ(
+        tried(" IF EXISTS (SELECT * FROM sys.service_contracts WHERE name = 'Terms') DROP CONTRACT Terms" +
+              terms),
+        "+++");
     EXPECT_EQ(tried(terms + "DROP CONTRACT Terms" + terms), "+++");
 }
 
