@@ -144,14 +144,13 @@ std::string_view sentence(Rule rule) {
         case Rule::match_4: return "Is there a route to a dynamic routing service?";
         case Rule::match_5: return "Is there a catch-all route, with no service name or identifier?";
         case Rule::match_6: return "Is the service on this instance, even though no route matches?";
-        case Rule::match_7: return "No route matches, so the message waits.";
+        case Rule::match_7: return "No route matches.";
         case Rule::choose_0: return "Routes with the same identifier, service name and address count as one.";
         case Rule::choose_1: return "Is one of them mirrored?";
         case Rule::choose_2: return "Is one of them LOCAL, and is the service on this instance?";
         case Rule::choose_3: return "Does one of them have a network address?";
         case Rule::choose_4: return "Is one of them a TRANSPORT route?";
-        case Rule::choose_5:
-            return "No matching route is usable. An outgoing message waits; an incoming one is dropped.";
+        case Rule::choose_5: return "No matching route is usable.";
         case Rule::transport_1: return "The address is taken from the start of the service name.";
         case Rule::transport_2:
             return "The service name does not start with an address, so the message is undeliverable.";
@@ -172,6 +171,13 @@ std::string_view sentence(Rule rule) {
         case Rule::mirror_1: break;
     }
     return "";
+}
+
+std::string sentence(Rule rule, Outcome const& outcome) {
+    std::string text(sentence(rule));
+    if (rule != Rule::match_7 && rule != Rule::choose_5) return text;
+    return text +
+           (std::holds_alternative<Drop>(outcome) ? " The message is dropped." : " The message waits.");
 }
 
 }  // namespace ssbroute::picture

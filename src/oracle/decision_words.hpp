@@ -23,5 +23,7 @@ std::string in_words(TraceStep const& step);
 std::vector<std::string> in_words(Scenario const& scenario, std::vector<TraceStep> const& trace);
 /// What a rule that is a step asks or does, in a sentence.
 std::string_view sentence(Rule rule);
+/// Adds the outcome for a last step at which it depends on a reading.
+std::string sentence(Rule rule, Outcome const& outcome);
 
 }  // namespace ssbroute::picture

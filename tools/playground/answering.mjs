@@ -1,6 +1,6 @@
 // Everything that the page says about a state, asked of the package ssbroute.
 import { adviceOn } from './advice.mjs';
-import { problemOf, unnamedRouteProblem, withOwnNames } from './problems.mjs';
+import { problemOf, emptyNameProblem, withOwnNames } from './problems.mjs';
 import { readingsOfWay, withDefaultTime } from './state.mjs';
 import { isSameOutcome } from './way.mjs';
 
@@ -10,7 +10,7 @@ import { isSameOutcome } from './way.mjs';
  */
 export function answerTo(ssbroute, state, today) {
     const { scenario } = state;
-    const problem = unnamedRouteProblem(scenario);
+    const problem = emptyNameProblem(scenario);
     if (problem) return { problem };
     const options = { readings: readingsOfWay(state), picks: state.picks };
     try {

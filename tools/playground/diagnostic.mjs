@@ -39,6 +39,6 @@ export function Caveats({ answer: { assumptions, waiting, transmission_status: s
     const label = (server) => (server && server !== unnamedServer ? `Assumption for ${server}` : 'Assumption');
     return html`${assumptions.map(({ instance, sentence }) => html`<p class="assumed">${label(instance)}: ${sentence}</p>`)}
         ${waiting && (waiting.state !== 'backlog' || !status) && html`<p class="aside">${waiting.sentence}</p>`}
-        ${status && html`<p class="aside"><code>transmission_status</code>: ${status.sentence}</p>`}
+        ${status && html`<p class="aside">${status.sentence}</p>`}
         ${notChecked && html`<p class="aside">${notChecked}</p>`}`;
 }

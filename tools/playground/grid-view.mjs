@@ -96,7 +96,7 @@ export function Notes({ parts: { id, routes, notes, columnTracks }, row }) {
     return columnTracks.map((_, column) => {
         const note = noteAt(notes, row, column);
         return note && html`<p key=${column} id=${noteId(id, row, column)} class=${`cell-note ${note.severity}`}>
-            <b>${routes[row]?.name}, ${columnAt(column).key}:</b> ${note.message}
+            <b>${routes[row]?.name || `Route ${row + 1}`}, ${columnAt(column).key}:</b> ${note.message}
         </p>`;
     });
 }

@@ -1,6 +1,6 @@
 // Hooks that keep the answer, the background checks, the URL and the dialogs in sync with the state.
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { fragmentOf, multilineName } from './share.mjs';
+import { fragmentOf } from './share.mjs';
 
 /** In milliseconds. If an answer takes longer than this, the next one waits for an equally long pause in typing. */
 const slowAnswerMs = 300;
@@ -69,8 +69,7 @@ export function useAddress({ view, decision: { present: state }, estate: { prese
             // The browser changes the address before it fires `hashchange`, so a new link may be waiting there.
             if (!isCurrent || location.hash !== seen.current) return;
             const isListed = linked?.estate.files.some(({ content }) => estate.files.some((file) => file.content === content));
-            const isShareable = !multilineName(state.scenario);
-            written.current = { decision: isShareable ? timedFragment : '', estate: estate === linked?.estate ? linked.fragment : '' }[view];
+            written.current = { decision: timedFragment, estate: estate === linked?.estate ? linked.fragment : '' }[view];
             history.replaceState({ fragment, title: state.title, link: isListed ? linked.fragment : '' }, '', written.current || '#');
             seen.current = location.hash;
         });

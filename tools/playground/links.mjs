@@ -1,25 +1,10 @@
 // The share link of each view, as {fragment, note}, or as {refusal} with the reason that there is none.
 import { diagnose } from './estate/diagnosis.mjs';
-import { editableText } from './estate/local-files.mjs';
 import { sharedImport } from './estate/shared-import.mjs';
 import { fromShared } from './estate/state.mjs';
-import { fragmentOf, fragmentOfEstate, multilineName } from './share.mjs';
-
-/** The message gives the line of the script on which the name opens, or else quotes its first line. */
-function multilineRefusal(multiline, files = []) {
-    const [first] = linesOf(multiline);
-    const opensName = (line) => ['[', '"', "'"].some((delimiter) => line.endsWith(delimiter + first));
-    const places = files.map(({ name, content }) => ({ name, line: linesOf(editableText(content)).findIndex(opensName) + 1 }));
-    const place = places.find(({ line }) => line > 0);
-    const which = place ? `on line ${place.line} of ${place.name}` : `that begins with '${first}'`;
-    return `No link was made, because the name ${which} has a line break, and may contain other statements and their passwords. Check for a missing ] or quote.`;
-}
-
-const linesOf = (text) => text.split(/\r\n?|\n/u);
+import { fragmentOf, fragmentOfEstate } from './share.mjs';
 
 export async function linkToDecision(state) {
-    const name = multilineName(state.scenario);
-    if (name) return { refusal: multilineRefusal(name) };
     return { fragment: await fragmentOf(state), note: 'The link itself contains your input, so anyone who has it can read that. Nothing is uploaded.' };
 }
 
@@ -30,6 +15,7 @@ const estateNote =
 
 const refusals = {
     unanswered: 'There is no diagnosis to share yet. Add files, and settle any question or error that the page shows.',
+    preview: 'No link was made, because it would show the configuration without the fix. Select Show without the fix, or share the saved map.',
     tooLarge: 'This configuration is too large for a link. Share the saved map or the fix script instead.',
     different:
         'No link was made, because it would give another diagnosis. A link holds only the resulting configuration, and this diagnosis also ' +
@@ -51,13 +37,12 @@ function sharedPart({ aliases, options: { to, from, from_service, identifier } }
     };
 }
 
-/** `shown` is the {estate, diagnosis} on the page, which lags behind the estate after an edit. */
+/** `shown` is the {estate, diagnosis, isPreview} on the page, which lags behind the estate after an edit. */
 export async function linkToEstate(ssbroute, estate, shown) {
+    if (shown.estate === estate && shown.isPreview) return { refusal: refusals.preview };
     const diagnosis = shown.estate === estate ? shown.diagnosis : diagnose(ssbroute, estate);
     if (diagnosis.question || !diagnosis.result?.answers.length) return { refusal: refusals.unanswered };
     const shared = sharedPart(estate, diagnosis);
-    const name = multilineName(shared);
-    if (name) return { refusal: multilineRefusal(name, estate.files) };
     const fragment = await fragmentOfEstate(shared);
     if (!fragment) return { refusal: refusals.tooLarge };
     const opened = diagnose(ssbroute, fromShared(shared));

@@ -8,18 +8,19 @@ export function problemOf({ where, message }) {
     return { where, message: message.startsWith(start) ? message.slice(start.length) : message };
 }
 
-/** The library accepts a route without a name, but the page tells routes apart by their names. */
-export function unnamedRouteProblem(scenario) {
-    const places = databasesOf(scenario).flatMap((database, index) =>
-        routesOf(database).flatMap(({ name }, row) => (name === '' ? [pointer('instance', 'databases', index, 'routes', row, 'name')] : [])),
-    );
-    return places.length > 0 ? { where: places[0], message: 'a route needs a name' } : undefined;
+/** The library accepts empty names, but T-SQL does not, and the page tells databases and routes apart by their names. */
+export function emptyNameProblem(scenario) {
+    const ifEmpty = (name, message, ...steps) => (name === '' ? [{ where: pointer(...steps), message }] : []);
+    return databasesOf(scenario).flatMap((database, index) => [
+        ...ifEmpty(database.name, 'a database needs a name', 'instance', 'databases', index, 'name'),
+        ...routesOf(database).flatMap(({ name }, row) => ifEmpty(name, 'a route needs a name', 'instance', 'databases', index, 'routes', row, 'name')),
+    ])[0];
 }
 
 function firstProblem(ssbroute, scenario) {
     try {
         ssbroute.decide(scenario, { contested: false });
-        return unnamedRouteProblem(scenario);
+        return emptyNameProblem(scenario);
     } catch (error) {
         if (error instanceof ssbroute.SsbrouteError) return problemOf(error);
         throw error;
@@ -81,6 +82,7 @@ export function warningsIn(ssbroute, scenario) {
     const check = (warn, value, ...steps) => warningsAt(pointer(...steps), typeof value === 'string' && warn(value));
     const checkEach = (warn, values, ...steps) => (values ?? []).flatMap((value) => check(warn, value, ...steps));
     return [
+        ...check((name) => name === '' && 'the target service has no name', message.to_service_name, 'message', 'to_service_name'),
         ...check(spaceWarning, message.to_service_name, 'message', 'to_service_name'),
         ...check((text) => guidWarning(ssbroute, text), message.to_broker_instance, 'message', 'to_broker_instance'),
         ...checkEach((text) => addressWarning(ssbroute, text), instance.addresses, 'instance', 'addresses'),

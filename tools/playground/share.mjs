@@ -15,12 +15,6 @@ export async function fragmentOf({ scenario, readings, assumed, picks, beside = 
     return mark + (await packed(JSON.stringify({ scenario, readings, picks, ...more })));
 }
 
-/** The first string or key in a value that has a line break. A name whose closing delimiter is missing swallows the next statements. */
-export function multilineName(value) {
-    if (typeof value === 'string') return /[\r\n]/u.test(value) ? value : undefined;
-    return typeof value === 'object' && value !== null ? Object.entries(value).flat().map(multilineName).find(Boolean) : undefined;
-}
-
 /** Browsers follow addresses of up to 2 MB. */
 const longestFragment = 2_000_000;
 

@@ -86,7 +86,7 @@ export function placeText(scenario, where) {
     const [index, member, row, column] = rest;
     const database = databasesOf(scenario)[index];
     const route = member === 'routes' && row !== undefined ? routesOf(database)[row] : undefined;
-    return [database.name, route ? `route ${route.name || Number(row) + 1}` : member, column].filter(Boolean).join(', ');
+    return [database.name || `database ${Number(index) + 1}`, route ? `route ${route.name || Number(row) + 1}` : member, column].filter(Boolean).join(', ');
 }
 
 export const countText = (count, one, many = `${one}s`) => `${count} ${count === 1 ? one : many}`;

@@ -75,7 +75,7 @@ public:
         for (std::size_t i = 0; i < trace().size(); ++i) {
             auto const& step = trace()[i];
             if (step.table) addresses = addresses_of(*scenario_.instance().database(*step.table));
-            DrawnStep drawn{step.rule, step.passing, std::string(sentence(step.rule)),
+            DrawnStep drawn{step.rule, step.passing, sentence(step.rule, way_.outcome),
                             finding(scenario_, step)};
             drawn.kept = kept(step, addresses);
             drawn.kept_as = is_choice_of_a_route(step) ? KeptRoutes::chosen : KeptRoutes::found;

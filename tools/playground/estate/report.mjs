@@ -85,14 +85,11 @@ function FixScript({ script }) {
 }
 
 /** `children` are shown below the verdict. */
-export function Report({ ssbroute, estate, diagnosis: { result, where, otherSenders: others }, onChange, onExplore, children }) {
-    // Options of `where` that change the map. They last until the next diagnosis.
-    const [chosen, setChosen] = useState({});
-    const variant = chosen.result === result ? chosen.variant : undefined;
+export function Report({ ssbroute, estate, diagnosis: { result, where, otherSenders: others }, variant, onVariant, onChange, onExplore, children }) {
     const shown = useMemo(() => (variant ? where({ ...variant, map: 'svg' }) : result), [result, variant]);
     const top = useRef(null);
     const show = (next) => {
-        setChosen({ result, variant: next });
+        onVariant(next);
         top.current.firstElementChild.scrollIntoView({ block: 'nearest' });
     };
     const { answers, groups, script } = result;

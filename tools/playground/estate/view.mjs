@@ -1,5 +1,5 @@
 // The estate view: files on the left, their diagnosis on the right. Narrow screens show the diagnosis above the list of files.
-import { useMemo } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { Disclosure, Paged } from '../controls.mjs';
 import { Diagnostic } from '../diagnostic.mjs';
 import { goToPlace } from '../focus.mjs';
@@ -75,11 +75,15 @@ function Answer(props) {
         <${Disclosure} summary="Check all routes (lint)">${() => html`<${LintFindings} ...${props} />`}<//>`;
 }
 
-/** Sets the ref `diagnosed` to the {estate, diagnosis} that is shown. */
+/** Sets the ref `diagnosed` to the {estate, diagnosis, isPreview} that is shown. */
 export function EstateView({ ssbroute, past, intake, diagnosed, onChange, onExplore }) {
     const estate = past.present;
     const { given: diagnosis, of: settled } = useAnswer(past, (asked) => diagnose(ssbroute, asked));
-    diagnosed.current = { estate: settled, diagnosis };
+    // Options of `where` that change the map. They last until the next diagnosis.
+    const [chosen, setChosen] = useState({});
+    const variant = chosen.result === diagnosis.result ? chosen.variant : undefined;
+    const onVariant = (next) => setChosen({ result: diagnosis.result, variant: next });
+    diagnosed.current = { estate: settled, diagnosis, isPreview: variant?.after_fixes };
     return html`<div class="estate">
         <section class="stack" aria-labelledby="files-heading">
             <div class="bar">
@@ -90,7 +94,7 @@ export function EstateView({ ssbroute, past, intake, diagnosed, onChange, onExpl
             ${estate.files.some(({ isExample }) => isExample) && html`<p class="aside">Your own files will replace the example.</p>`}
         </section>
         <section id="answer" class="report" aria-label="Diagnosis" aria-busy=${settled === estate ? 'false' : 'true'}>
-            <${Answer} ...${{ ssbroute, estate, diagnosis, onChange, onExplore }} />
+            <${Answer} ...${{ ssbroute, estate, diagnosis, variant, onVariant, onChange, onExplore }} />
         </section>
         <section class="given" aria-label="File list and options">
             <${FileList} ...${{ estate, diagnosis, onChange }} />

@@ -330,11 +330,21 @@ explorerTest('the reading of a selected contested outcome outlasts an edit', asy
 explorerTest('a route without a name gets a message, and is not taken for the implicit route', async ({ page, cell, permitted }) => {
     await cell(sales, 1, 'name').click();
     await page.keyboard.press('Delete');
-    await awaitMessage(page, cell(sales, 1, 'name'), /a route needs a name/u);
+    await awaitMessage(page, cell(sales, 1, 'name'), /^\s*Route 2, name: a route needs a name/u);
     assert.match(await page.locator('#answer').textContent(), /route 2, name: a route needs a name/u);
     assert.equal(await page.getByText('the implicit LOCAL route').count(), 0);
     await page.keyboard.type('Renamed\n');
     assert.match((await permitted())[0], /^Sent to/u);
+});
+
+explorerTest('an empty database name or target service gets a message at its field', async ({ page }) => {
+    await page.getByLabel('To service').fill('');
+    await awaitMessage(page, page.getByLabel('To service'), /the target service has no name/u);
+    const name = page.locator('[data-place="/instance/databases/0/name"]');
+    await name.evaluate((field) => field.closest('details')?.setAttribute('open', ''));
+    await name.fill('');
+    await awaitMessage(page, name, /a database needs a name/u);
+    assert.equal(await page.getByRole('button', { name: 'As T-SQL' }).isDisabled(), true);
 });
 
 explorerTest('the message on an address without a port agrees with the outcome', async ({ page, cell, permitted }) => {

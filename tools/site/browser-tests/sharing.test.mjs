@@ -219,22 +219,36 @@ sharingTest('a link of release 0.12.0 opens with its files, and sharing it again
     assert.doesNotMatch(contentOf(await taken('Share link')), /hush/u);
 });
 
-sharingTest('a name with a line break gets no link, because it may have swallowed a password', async ({ page, choose, press, heading }) => {
-    const runaway = "CREATE SERVICE [Audit ON QUEUE OrderPartsQueue;\nCREATE MASTER KEY ENCRYPTION BY PASSWORD = 'hush';\nCREATE SERVICE [Log] ON QUEUE OrderPartsQueue;";
-    const script = `${healthy}GO\n${runaway}\n`.replaceAll('\n', '\r\n');
-    const line = script.split('\n').findIndex((text) => text.includes('[Audit')) + 1;
-    await choose(write('runaway.sql', Buffer.from(`\uFEFF${script}`, 'utf16le')));
-    await heading('The message arrives');
-    await press('Share link');
-    await page.getByText(`the name on line ${line} of runaway.sql has a line break`).waitFor();
-    assert.equal(await page.getByRole('dialog').count(), 0);
+sharingTest('no link has a password of a script that lacks a delimiter', async ({ page, choose, press, heading, taken }) => {
+    const added = "CREATE SERVICE [Audit] ON QUEUE [OrderPartsQueue]; CREATE LOGIN app WITH PASSWORD = 'hush';\nCREATE QUEUE [Log];";
+    const delimiters = [...added.matchAll(/[\]']/gu)].map(({ index }) => index);
+    let refused = 0;
+    for (const at of [added.length, ...delimiters]) {
+        await choose(write(`typo${at}.sql`, `${healthy}GO\n${added.slice(0, at)}${added.slice(at + 1)}\n`));
+        await heading(/cannot be used|The message arrives|Cannot tell/u);
+        const isRefused = (await page.getByText('is a closing ] or quote missing?').count()) > 0;
+        refused += isRefused ? 1 : 0;
+        if (isRefused) {
+            await press('Share link');
+            await page.getByText('There is no diagnosis to share yet').waitFor();
+        } else {
+            assert.doesNotMatch(contentOf(await taken('Share link')), /hush/u);
+        }
+        await press('Clear all');
+    }
+    assert.equal(refused, 2);
+});
 
-    await page.getByRole('button', { name: 'message at parts01' }).click();
-    await press('Edit a copy of these routes');
+sharingTest('there is no link while a fix is previewed', async ({ page, choose, press, heading, taken }) => {
+    await choose('two-servers.sql');
+    await heading('The conversation is blocked');
+    await press('Try the fix');
     await press('Share link');
-    await page.getByText("the name that begins with 'Audit ON QUEUE OrderPartsQueue;' has a line break").waitFor();
+    await page.getByText('it would show the configuration without the fix').waitFor();
     assert.equal(await page.getByRole('dialog').count(), 0);
-    assert.equal(new URL(page.url()).hash, '');
+    await press('Show without the fix');
+    await openLater(page, await taken('Share link'));
+    await heading('The conversation is blocked');
 });
 
 sharingTest('a missing endpoint state and the assumptions of a link name their server', async ({ page, choose, press, heading, taken }) => {
