@@ -200,6 +200,22 @@ def dropping_lines(build: pathlib.Path) -> list[results.Result]:
     return [(f"import of {10 * FEW_QUEUES:,} created and dropped queues / {FEW_QUEUES:,}", ratio, 15)]
 
 
+def error_lines(build: pathlib.Path) -> list[results.Result]:
+    """Each contract has its own message type and a shared one. Every third statement in the transaction may abort it."""
+    def seconds(count: int) -> float:
+        numbers = range(count)
+        statements = ["CREATE DATABASE Sales", "USE Sales", "CREATE QUEUE Q; CREATE MESSAGE TYPE Shared", "SET XACT_ABORT ON; BEGIN TRAN"]
+        statements += [f"CREATE MESSAGE TYPE M{n}; CREATE CONTRACT C{n} (M{n} SENT BY ANY, Shared SENT BY ANY);"
+                       " IF EXISTS (SELECT * FROM dbo.Flags) DROP MESSAGE TYPE Shared" for n in numbers]
+        statements += ["COMMIT", *(f"DROP CONTRACT C{n}; DROP MESSAGE TYPE M{n}" for n in numbers)]
+        script = build / "contracts.sql"
+        script.write_text("\nGO\n".join(statements), encoding="utf-8")
+        return time_and_memory([build / "ssbroute", "import", script], statuses=(0,))[0]
+
+    ratio = statistics.median(seconds(10 * FEW_QUEUES) / seconds(FEW_QUEUES) for _ in range(IMPORT_RUNS))
+    return [(f"import of {10 * FEW_QUEUES:,} contracts, message types and possible errors / {FEW_QUEUES:,}", ratio, 15)]
+
+
 def chain(build, messages, forwarders):
     return [build / "benchmarks" / "delivery-benchmark", "chain", str(messages), str(forwarders)]
 
@@ -254,7 +270,7 @@ def main():
         "oracle": lambda: oracle_lines(build, arguments.package),
         "logs": lambda: decision_logs.lines(build / "ssbroute", time_and_memory),
         "library": lambda: library_lines(build) + ctest_example.lines(build),
-        "import": lambda: reading_lines(build) + dropping_lines(build),
+        "import": lambda: reading_lines(build) + dropping_lines(build) + error_lines(build),
         "simulation": lambda: delivery_lines(build) + [
             line for module in (over_time, outages, route_changes, long_recordings)
             for line in module.lines(build / "ssbroute", time_and_memory)] + list(timeline_suite.lines(build / "ssbroute")),

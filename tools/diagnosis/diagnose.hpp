@@ -40,8 +40,8 @@ enum class Verdict : std::uint8_t { arrives, blocked, cannot_tell };
 
 /// The limits of a verdict of `arrives`.
 inline constexpr std::string_view not_checked =
-    "Message types, activation, endpoint security, LISTENER_IP, certificates, permissions, firewalls and DNS "
-    "were not checked.";
+    "The message's type, whether activation runs, endpoint security, LISTENER_IP, certificates, permissions, "
+    "firewalls and DNS were not checked.";
 
 enum class HopResult : std::uint8_t { passed_on, delivered, blocked, unknown };
 

@@ -8,17 +8,12 @@
 namespace ssbroute::formats {
 namespace {
 
-// nlohmann's error message, without its prefix and with the quoted input shortened.
-std::string syntax_error_text(std::string_view what) {
-    auto const place = what.find("line ");
-    if (place != std::string_view::npos) what.remove_prefix(place);
-    constexpr std::string_view quote = "last read: '";
-    auto const begin = what.find(quote);
-    auto const end = what.rfind('\'');
-    if (begin == std::string_view::npos || end <= begin + quote.size()) return shortened(what);
-    auto const quoted = what.substr(begin + quote.size(), end - begin - quote.size());
-    auto const rest = what.substr(end);
-    return std::string(what.substr(0, begin + quote.size())) + shortened(quoted) + shortened(rest);
+// nlohmann's error message, without its prefix and the input that it quotes, which can be a password.
+std::string syntax_error_text(std::string_view what, std::string const& token) {
+    std::string text(what.substr(std::min(what.find("line "), what.size())));
+    auto const quote = "; last read: '" + token + "'";
+    if (auto const at = text.find(quote); at != std::string::npos) text.erase(at, quote.size());
+    return text;
 }
 
 // The offset of the comma, if `read` ends with a comma and a closing bracket.
@@ -51,7 +46,7 @@ bool DocumentBuilder::parse_error(std::size_t position, std::string const& token
                              ": syntax error: the line ends inside a value; check for a missing quote"});
     // Number overflow is the only error for which the parser gives no position.
     constexpr int number_overflow = 406;
-    if (error.id != number_overflow) return fail({"", syntax_error_text(error.what())});
+    if (error.id != number_overflow) return fail({"", syntax_error_text(error.what(), token)});
     return fail({"", fmt::format("{}: expected a number within the range of a double, found {}",
                                  end_of(text_.substr(0, position)), shortened(token))});
 }

@@ -177,11 +177,10 @@ TEST(ParseJson, RefusesNumbersBeyondADoubleWithTheirPlace) {
     EXPECT_LT(fault.message.size(), 400U);
 }
 
-TEST(ParseJson, ShortensWhatItQuotesOfAnOverlongText) {
+TEST(ParseJson, QuotesNothingOfTheText) {
     auto const fault = fault_of_text("[\"" + repeated("a", 1000000));
     EXPECT_THAT(fault.message, StartsWith("line 1, column 1000003: "));
-    EXPECT_THAT(fault.message, HasSubstr("aaa...'"));
-    EXPECT_LT(fault.message.size(), 400U);
+    EXPECT_THAT(fault.message, testing::Not(HasSubstr("aa")));
 }
 
 TEST(ToLine, KeepsTheOrderOfMembersOnOneLine) {

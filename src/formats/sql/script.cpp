@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "formats/sql/tsql_text.hpp"
+#include "text/trim.hpp"
 #include "text/utf_8.hpp"
 
 namespace ssbroute::sql {
@@ -92,8 +93,11 @@ std::string safe_string(std::string_view text) {
 }
 
 bool is_connectable(std::string_view server) {
-    return !server.empty() && server.front() != '-' && is_safe_for_clients(server) &&
-           server.find('"') == std::string_view::npos && server.find(" -") == std::string_view::npos;
+    auto const comma = std::min(server.find(','), server.size());
+    auto const host = trim_end(server.substr(0, comma), " ");
+    auto const port = trim_start(server.substr(comma), ", ");
+    return !host.empty() && host.front() != '-' && host.front() != '/' && is_safe_for_clients(server) &&
+           fmt::format("{}{}", host, port).find_first_of("\" ;=@,") == std::string::npos;
 }
 
 Script::Script(std::string_view title) { line(fmt::format("{}: {}", signature, safe_prose(title))); }

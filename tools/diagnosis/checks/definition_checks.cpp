@@ -35,9 +35,9 @@ CREATE ROUTE ToStock WITH SERVICE_NAME = '', ADDRESS = 'TCP://parts:4022';)",
         .example_command = "lint --lenient",
         .example = R"(
 CREATE ROUTE ToStock WITH SERVICE_NAME = 'Stock',
-    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff,
-6f9619ff-8b86-d011-b42d-00c04fc964ff,
-6f9619ff-8b86-d011-b42d-00c04fc964ff,
+    BROKER_INSTANCE = '6f9619ff-8b86-d011-b42d-00c04fc964ff,\
+6f9619ff-8b86-d011-b42d-00c04fc964ff,\
+6f9619ff-8b86-d011-b42d-00c04fc964ff,\
 6f9619ff-8b86-d011-b42d-00c04fc964ff',
     ADDRESS = 'TCP://parts:4022';)",
     },

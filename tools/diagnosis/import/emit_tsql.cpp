@@ -344,9 +344,10 @@ std::vector<std::string> target_variables(std::vector<ImportedInstance> const& i
 void write_instructions(sql::Script& script, std::span<std::string const> variables, RouteHosts const& hosts,
                         UtcTime now) {
     if (variables.empty()) {
-        script.comment("Name the test server: sqlcmd -S TESTSERVER -i FILE");
+        script.comment("Name the test server: sqlcmd -S TESTSERVER -N -b -i FILE");
     } else {
-        script.comment("Name a test server for each source: sqlcmd -S TESTSERVER1 -i FILE, followed by");
+        script.comment(
+            "Name a test server for each source: sqlcmd -S TESTSERVER1 -N -b -i FILE, followed by");
         for (std::size_t i = 0; i < variables.size(); ++i)
             script.comment(fmt::format("  -v {}=TESTSERVER{}", variables[i], i + 1));
     }

@@ -119,7 +119,7 @@ TEST(WriteTsql, InstancesOfAnyNameComeBack) {
     auto const instance = Instance::create(parts).value();
     std::vector<ImportedInstance> instances;
     for (auto const* name :
-         {"(local)", "db1.example", "db1\\SQL2", "db2,1433", "the old one", "it's", "it-s"})
+         {"(local)", "db1.example", "db1\\SQL2", "db2,1433", "the+old+one", "it's", "it-s"})
         instances.push_back({name, instance});
     expect_to_come_back(instances);
     expect_to_come_back({{"db1", instance}});

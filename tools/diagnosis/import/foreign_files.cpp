@@ -3,14 +3,12 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <utility>
 
 #include "diagnosis/import/exports/delimited_table.hpp"
 #include "diagnosis/import/exports/text_lines.hpp"
 #include "diagnosis/import/exports/views.hpp"
 #include "model/ascii.hpp"
-#include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -88,12 +86,6 @@ std::vector<std::string_view> first_lines(std::string_view text) {
     return result;
 }
 
-// Connection strings look like a table too, so the names end before any value.
-std::string names_of(std::vector<std::string> const& columns) {
-    auto const names = fmt::format("{}", fmt::join(columns, ", "));
-    return shortened(names, std::min<std::size_t>(names.find_first_of("='"), 160));
-}
-
 std::string describe_markup(std::string_view text) {
     constexpr std::size_t beginning = 2000;
     auto const lower = ascii::lower(text.substr(0, beginning));
@@ -167,7 +159,7 @@ std::optional<std::string> damaged_export(std::string_view text, Tables const& t
         // Many JSON and XML files have a member `name` or `port`.
         if (table.nulls == Nulls::left_out && KnownColumns(table.columns).count() < 3) continue;
         if (auto const missing = missing_column(table.columns))
-            return fmt::format("a table with the columns {}; {}{}", names_of(table.columns), *missing,
+            return fmt::format("{}; {}{}", describe_table(table.columns), *missing,
                                table.is_ruled ? console_advice : "");
     }
     return std::nullopt;
@@ -182,10 +174,9 @@ std::string describe_text(std::string_view text, Tables const& tables) {
     if (has_data(values_of(lines.front())) || has_data(aligned_values_of(lines.front())))
         return without_headers;
     if (!tables.others.empty())
-        return fmt::format("a table with the columns {}{}", names_of(tables.others.front().columns),
+        return fmt::format("{}{}", describe_table(tables.others.front().columns),
                            tables.others.front().is_ruled ? console_advice : "");
-    if (has_rows(lines))
-        return fmt::format("a table with the columns {}", names_of(values_of(lines.front())));
+    if (has_rows(lines)) return describe_table(values_of(lines.front()));
     if (begins_program(lines.front())) return "a program in another language; copy the T-SQL out of it";
     return "other text";  // it may be a password, so it is not quoted
 }

@@ -17,7 +17,7 @@ using testing::IsEmpty;
 using testing::SizeIs;
 
 std::string const new_sales =
-    "CREATE DATABASE Sales; USE Sales; CREATE CONTRACT C (M SENT BY ANY); CREATE QUEUE q; "
+    "CREATE DATABASE Sales; USE Sales; CREATE CONTRACT C ([DEFAULT] SENT BY ANY); CREATE QUEUE q; "
     "CREATE SERVICE S ON QUEUE dbo.Q (C);\n";
 std::string const gate = "CREATE ENDPOINT Gate AS TCP (LISTENER_PORT = 4023) FOR SERVICE_BROKER;\n";
 std::string const dialog = "BEGIN DIALOG @h FROM SERVICE S TO SERVICE 'T' ";
@@ -63,10 +63,11 @@ TEST(ScriptFacts, ServicesFollowTheirQueuesAndContracts) {
     EXPECT_TRUE(is_known_to_be(
         service("CREATE QUEUE other.Q WITH STATUS = OFF ALTER SERVICE S ON QUEUE other.Q").is_queue_enabled,
         false));
-    EXPECT_THAT(service("CREATE CONTRACT D ALTER SERVICE S (ADD CONTRACT D, DROP CONTRACT C)")
-                    .contracts.value()
-                    .value,
-                ElementsAre("D"));
+    EXPECT_THAT(
+        service("CREATE CONTRACT D ([DEFAULT] SENT BY ANY) ALTER SERVICE S (ADD CONTRACT D, DROP CONTRACT C)")
+            .contracts.value()
+            .value,
+        ElementsAre("D"));
 }
 
 TEST(ScriptFacts, ExplainsADuplicateInScriptsWithoutUse) {
@@ -85,7 +86,7 @@ TEST(ScriptFacts, AreInDoubtAfterAConditionalStatement) {
         sales("CREATE MASTER KEY ENCRYPTION BY PASSWORD = '$(undefined)'").has_master_key, false));
     EXPECT_FALSE(sales("EXEC ('ALTER DATABASE ' + @d + ' SET TRUSTWORTHY ON')").is_trustworthy);
     EXPECT_FALSE(sales("RESTORE DATABASE Sales FROM DISK = 'f'").broker);
-    EXPECT_FALSE(sales(perhaps + "ALTER SERVICE S (ADD CONTRACT D)").services.at("S").contracts);
+    EXPECT_FALSE(sales(perhaps + "ALTER SERVICE S (ADD CONTRACT [DEFAULT])").services.at("S").contracts);
     EXPECT_FALSE(facts(gate + perhaps + "ALTER ENDPOINT Gate STATE = STARTED").endpoint.state);
 }
 

@@ -71,3 +71,17 @@ foreach name, inputs : {'server names': 20, 'server names (long)': 200}
         timeout: 900,
     )
 endforeach
+
+statement_pairs = executable(
+    'statement-pairs',
+    files('scripts/statement_pairs_test.cpp'),
+    dependencies: [api_dep, formats_dep, gtest],
+    override_options: 'optimization=0',
+)
+test(
+    'statement pairs',
+    statement_pairs,
+    protocol: 'gtest',
+    suite: ['property-tests', 'long'],
+    timeout: 900,
+)

@@ -61,11 +61,62 @@ quotes() {
 
 @test "a login does not become the name of a server" {
     local server
-    for server in 'sales01 -U app -P hush' $'sales01\t/P hush' -Phush 'Server=sales01;Pwd=hush' sqlserver://app:hush@sales01; do
+    for server in 'sales01 -U app -P hush' $'sales01\t/P hush' -Phush 'Server=sales01;Pwd=hush' sqlserver://app:hush@sales01 \
+        'sales01 app hush' 'sales01;app;hush' 'sales01 –P hush' $'sales01\xC2\xA0-P\xC2\xA0hush' 'sales01,1433 hush'; do
         quotes 'error: :connect: expected HOST' ":connect \"$server\""
     done
     quotes 'error: :connect: expected HOST' $':setvar Server "sales01 -P hush"\n:connect $(Server)'
     quotes sales01 ':connect sales01 -U hush -P hush'
+}
+
+@test "each refused :connect names another unknown server" {
+    printf '%s\n' ':setvar Server "sales01 app hush"' ':connect $(Server)' 'CREATE DATABASE Sales;' | tee one.sql >two.sql
+    run --separate-stderr ssbroute import one.sql two.sql
+    [ "$(grep -o '"name": *"$(unknown server [0-9-]*)"' <<<"$output" | sort -u | wc -l)" -eq 2 ]
+    [[ $stderr != *'already exists'* ]]
+    quotes sales01 ':connect "sales01 , 1433"'
+}
+
+@test "a script that lacks any one of its delimiters keeps its passwords" {
+    local text at refused=0
+    text=$(script "USE [Sales]; EXEC sp_setapprole 'app', 'hush'; CREATE QUEUE [Spare];
+CREATE CONTRACT \"Terms\" ([DEFAULT] SENT BY ANY);
+:setvar Word \"hush\"
+IF EXISTS (SELECT * FROM [Sales].sys.routes) CREATE LOGIN app WITH PASSWORD = 'hush';
+IF EXISTS (SELECT * FROM [Sales].sys.services) $route
+:connect depot -U app -P hush
+EXEC ('USE [Sales]; OPEN MASTER KEY DECRYPTION BY PASSWORD = ''hush''; DROP ROUTE [Old]');")
+    for ((at = 0; at < ${#text}; at++)); do
+        [[ ${text:at:1} == [][\'\"] ]] || continue
+        printf '%s\n' "${text:0:at}${text:at+1}" >typo.sql
+        { ssbroute import typo.sql; ssbroute where --fix - typo.sql; ssbroute lint --format sarif typo.sql; } >outputs.txt 2>&1 || true
+        if grep -i hush outputs.txt; then cat typo.sql; return 1; fi
+        if grep -q 'is a closing ] or quote missing' outputs.txt; then refused=$((refused + 1)); fi
+    done
+    [ "$refused" -gt 5 ]
+}
+
+@test "a name that has swallowed other statements makes every command refuse its file" {
+    script $'USE [Sales;\nCREATE MASTER KEY ENCRYPTION BY PASSWORD = \'hush\';\nCREATE QUEUE [Spare];' >marked.sql
+    worst_status=2 reports 'marked.sql: line 7: a name or string runs on' marked.sql
+    run ssbroute import marked.sql
+    [ "$status" -eq 2 ]
+    quotes "O'Brien's" "CREATE ROUTE [O'Brien's] WITH ADDRESS = 'LOCAL';"
+}
+
+@test "invalid JSON and a table without a known column are not quoted" {
+    mkdir deploy
+    script "$route" >deploy/sales.sql
+    echo '{"ConnectionStrings": {"Sales": "Password=hush",}}' >deploy/settings.json
+    echo '{"instances": "hush' >deploy/saved.json
+    printf '%s,app,hush\n' sales01 depot >deploy/logins.csv
+    worst_status=2 reports 'invalid JSON' deploy/settings.json
+    worst_status=2 reports saved.json deploy/saved.json
+    worst_status=2 reports 'a table without any column of a catalog view' deploy/logins.csv
+    worst_status=2 reports deploy deploy
+    run ssbroute decide - <<<'{"instance": "hush" hush}'
+    [ "$status" -eq 2 ]
+    [[ $output == *'syntax error'* && $output != *hush* ]]
 }
 
 @test "skipped prose and files are not quoted" {

@@ -533,7 +533,7 @@ SQL
 @test "the preview confirms a fix that explains a blank status" {
     where --fix fix.sql "$guide/exports"
     where --check "$guide/exports" fix.sql
-    contains "arrives:" "Message types, activation"
+    contains "arrives:" "whether activation runs"
     [[ $output != *"cannot tell"* ]]
 }
 

@@ -28,6 +28,7 @@ enum class RemarkKind : std::uint8_t {
     database_exists,       ///< CREATE DATABASE of an existing database
     object_exists,         ///< the same for a route, service, queue, contract or endpoint
     undecodable,           ///< decoding has damaged a name or code
+    unclosed,              ///< a name or string lacks its closing delimiter
     unreadable_message,    ///< a row of sys.transmission_queue with an invalid value
 };
 
@@ -75,6 +76,13 @@ inline Reported undecodable(Place place) {
     auto remark = omission(std::move(place), Severity::warning, std::string(not_utf_8));
     remark.kind = RemarkKind::undecodable;
     return remark;
+}
+
+/// The remark on a name or string that runs on into other statements. The import refuses the script.
+inline Reported unclosed(Place place) {
+    return {.place = std::move(place),
+            .message = "a name or string runs on into the text after it; is a closing ] or quote missing?",
+            .kind = RemarkKind::unclosed};
 }
 
 }  // namespace ssbroute::formats

@@ -164,10 +164,9 @@ private:
 
     void report_other(Table const& table) {
         auto const missing = missing_column(table.columns);
-        report_omission(table.position, missing ? Severity::warning : Severity::note,
-                        fmt::format("skipped a table with the columns {}{}",
-                                    shortened(fmt::format("{}", fmt::join(table.columns, ", "))),
-                                    missing ? "; " + *missing : ""));
+        report_omission(
+            table.position, missing ? Severity::warning : Severity::note,
+            fmt::format("skipped {}{}", describe_table(table.columns), missing ? "; " + *missing : ""));
     }
 
     void read(Table const& table) {

@@ -7,7 +7,6 @@
 #include "diagnosis/import/exports/unbroken_text.hpp"
 #include "diagnosis/import/exports/views.hpp"
 #include "formats/json/json_text.hpp"
-#include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -44,9 +43,8 @@ public:
 
     bool parse_error(std::size_t /*position*/, std::string const& found, Json::exception const& /*error*/) {
         ends_with_bracket_ = !found.empty() && (found.back() == ']' || found.back() == '}');
-        return fail(
-            fmt::format("invalid JSON near '{}'; if sqlcmd wrote this file, run it with -y 0 -w 65535",
-                        shortened(found)));
+        // The token is not quoted, because it can be a connection string.
+        return fail("invalid JSON; if sqlcmd wrote this file, run it with -y 0 -w 65535");
     }
 
     JsonValue take() { return std::move(value_); }

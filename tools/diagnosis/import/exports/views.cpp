@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <array>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unordered_map>
 
 #include "diagnosis/import/exports/delimited_table.hpp"
 #include "diagnosis/import/exports/text_lines.hpp"
 #include "model/ascii.hpp"
+#include "text/utf_8.hpp"
 
 namespace ssbroute::formats {
 namespace {
@@ -257,6 +259,15 @@ std::optional<std::string> missing_column(std::vector<std::string> const& header
     if (columns.has(Column::name) && columns.count() == columns.size())
         return lacks(CatalogueView::services, Column::service_id);
     return std::nullopt;
+}
+
+// Without a known column, the first row can be data. Connection strings look like a table too, so the names
+// end before any value.
+std::string describe_table(std::vector<std::string> const& headers) {
+    if (KnownColumns(headers).count() == 0) return "a table without any column of a catalog view";
+    auto const names = fmt::format("{}", fmt::join(headers, ", "));
+    return "a table with the columns " +
+           shortened(names, std::min<std::size_t>(names.find_first_of("='"), 160));
 }
 
 bool is_of_a_view(std::string const& table_name, std::vector<std::string> const& headers) {

@@ -132,6 +132,8 @@ std::optional<CatalogueView> view_of(KnownColumns const& columns);
 
 /// For a table that is not recognized but resembles a view: `as sys.routes, it lacks the column name`.
 std::optional<std::string> missing_column(std::vector<std::string> const& headers);
+/// `a table with the columns ...`, for a message about a table that is not recognized.
+std::string describe_table(std::vector<std::string> const& headers);
 
 /// Whether a table holds rows of a view, or names the view in each row.
 bool is_of_a_view(std::string const& table_name, std::vector<std::string> const& headers);

@@ -394,8 +394,8 @@ std::vector<std::string> doubted(Import const& result) {
 
 TEST(IndependentScripts, GetOneWarningInPlaceOfErrors) {
     for (std::string const start : {"CREATE DATABASE Fleet\nGO\nUSE Fleet\n", "USE Fleet\n"}) {
-        auto const demo = start + "CREATE QUEUE Q CREATE CONTRACT C (M SENT BY ANY)\n" + service("A") +
-                          service("B") + route("R");
+        auto const demo = start + "CREATE QUEUE Q CREATE CONTRACT C ([DEFAULT] SENT BY ANY)\n" +
+                          service("A") + service("B") + route("R");
         auto const result = scan({{"a.sql", demo}, {"b.sql", demo}, {"c.sql", demo}}).value();
         EXPECT_THAT(failures(result), IsEmpty());
         EXPECT_THAT(said(result), Contains(AllOf(HasSubstr("repo/a.sql and repo/b.sql each create"),

@@ -22,15 +22,18 @@ void UnreadableFiles::add(std::vector<InputGroup> const& groups) {
 }
 
 bool UnreadableFiles::add(Source const& source, ScriptResult const& script, FileSet const& files) {
-    bool is_undecodable = false;
+    bool is_damaged = false;
     for (auto const& one : script.reported) {
-        if (one.kind != RemarkKind::undecodable) continue;
-        is_undecodable = true;
+        if (one.kind != RemarkKind::undecodable && one.kind != RemarkKind::unclosed) continue;
+        is_damaged = true;
         suggests_exclusion_ = suggests_exclusion_ || has_other_input_ || one.place.file != source.name;
-        add(source, files.lost_character_error(one.place));
+        add(source,
+            one.kind == RemarkKind::undecodable
+                ? files.lost_character_error(one.place)
+                : Error{known_as(one.place.file), fmt::format("line {}: {}", one.place.line, one.message)});
     }
     if (script.refusal) add(source, in_source(source, *script.refusal));
-    return is_undecodable || script.refusal;
+    return is_damaged || script.refusal;
 }
 
 void UnreadableFiles::add(Source const& source, Error error) {

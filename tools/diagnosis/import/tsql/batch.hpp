@@ -60,6 +60,7 @@ public:
     /// Where the client may split it further, so that a procedure in it ends before the batch does.
     enum class Split : std::uint8_t { nowhere, at_semicolons, anywhere };
     Split split = Split::nowhere;
+    bool is_dynamic_sql = false;
     /// Describes the value that `unknown_text` replaces, for messages.
     std::string unknown_value = "an unknown value";
 

@@ -65,12 +65,14 @@ bool begins_string(std::string_view text) {
     return std::any_of(openings.begin(), openings.end(), [&](auto one) { return start.starts_with(one); });
 }
 
-// The offset of the first string or comment. A bracket that does not close on its line may hide one.
+// The offset of the first string or comment. A bracket that does not close on its line, or before a string,
+// may hide one.
 std::size_t end_of_code(std::string_view text) {
     std::size_t end = 0;
     for (auto rest = text; !rest.empty() && !begins_string(rest); rest = text.substr(end)) {
         if (rest.starts_with("--") || rest.starts_with("/*")) break;
-        end += token_at(rest.substr(0, rest.find_first_of("\r\n", 1)), 0).size();
+        auto const token = token_at(rest.substr(0, rest.find_first_of("\r\n", 1)), 0);
+        end += std::count(token.begin(), token.end(), '\'') > 1 ? 1 : token.size();
     }
     return end;
 }
@@ -111,6 +113,8 @@ std::string found_at(std::string_view text, std::size_t offset) {
     if (begins_string(text.substr(offset))) return "a string";
     // If a quote is missing or not doubled, this is the content of the next string.
     if (token.size() > 1 && offset > 0 && text[offset - 1] == '\'') return "text directly after a string";
+    if (token.size() > 1 && offset > 0 && (text[offset - 1] == '"' || text[offset - 1] == ']'))
+        return "text directly after a quoted name";
     if (character_length(token) == token.size() && token.size() <= 4) {
         auto const code = code_point(token);
         if (!is_printed(code)) return fmt::format("U+{:04X}", code);
@@ -120,8 +124,8 @@ std::string found_at(std::string_view text, std::size_t offset) {
 }
 
 std::string first_words(std::string_view text, std::size_t offset) {
-    constexpr std::array<std::string_view, 8> second_words{"ROUTE", "DATABASE", "SERVICE", "ENDPOINT",
-                                                           "EVENT", "DIALOG",   "TRY",     "CATCH"};
+    constexpr auto second_words = std::to_array<std::string_view>(
+        {"ROUTE", "DATABASE", "SERVICE", "ENDPOINT", "EVENT", "DIALOG", "TRY", "CATCH", "QUEUE", "CONTRACT"});
     auto const first = word_at(text, offset);
     if (first.empty() || !is_ascii_letter(first.front())) return "";
     auto result = upper(first.substr(0, 20));
@@ -130,6 +134,7 @@ std::string first_words(std::string_view text, std::size_t offset) {
     auto const second = upper(word_at(text, behind).substr(0, 20));
     if (std::find(second_words.begin(), second_words.end(), second) != second_words.end())
         result += " " + second;
+    if (second == "MESSAGE") result += " MESSAGE TYPE";
     return result;
 }
 

@@ -9,9 +9,11 @@ tsql_library = static_library(
     files(
         'batch.cpp',
         'broker_text.cpp',
+        'checker.cpp',
         'classifier.cpp',
         'condition_builder.cpp',
         'dialogs.cpp',
+        'error_handling.cpp',
         'evaluation.cpp',
         'excerpt.cpp',
         'executor.cpp',

@@ -23,8 +23,8 @@ Changes changes_in_unknown_pieces(std::string_view text, std::string const& data
 /// The database, schema and object in a string such as `dbo.Inbox`, as the renaming of a queue.
 Change object_named(std::string_view name, std::string const& database);
 
-/// `queue NAME`, `contract NAME` or `service NAME` for each that a script creates outside dynamic SQL, in
-/// lowercase.
+/// `KIND NAME`, in lowercase, for each queue, contract, message type and service that a script creates
+/// outside dynamic SQL.
 std::vector<std::string> created_objects(std::string_view script);
 
 /// The offset of the END that closes the text, if it begins with a plain BEGIN.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <fmt/format.h>
 #include <limits>
+#include <span>
 #include <string>
 #include <utility>
 
@@ -111,6 +112,36 @@ std::optional<std::uint32_t> first_lost_character(SourceText const& source, Synt
     return first;
 }
 
+// Dynamic SQL may have a line break in a name, because fix scripts write such a name that way.
+bool is_unclosed(SourceText const& source, Node const& token) {
+    constexpr auto nowhere = std::string_view::npos;
+    if (token.kind != Kind::name && token.kind != Kind::string) return false;
+    // A string's value has no line continuations.
+    auto const text = token.kind == Kind::string ? source.string(token) : std::string(source.text(token));
+    auto const line_break = text.find_first_of("\r\n", text.find_first_not_of("[\" \t\r\n"));
+    if (!source.batch().is_dynamic_sql && text.find_first_not_of("]'\" \t\r\n", line_break) != nowhere)
+        return true;
+    // Unlike [O'Brien's], a swallowed string follows `=` or a comma, or precedes the next name's bracket.
+    auto const first = text.find('\'');
+    if (token.kind == Kind::string || first == text.rfind('\'')) return false;
+    return text.find_first_of("=,") < first || text.find('[', first) != nowhere;
+}
+
+// A qualified name counts in any statement, because it can name a database.
+std::optional<std::uint32_t> first_unclosed_name(SourceText const& source, SyntaxTree const& tree) {
+    std::optional<std::uint32_t> first;
+    auto const examine = [&](std::span<Node const> tokens) {
+        for (auto const& token : tokens)
+            if (is_unclosed(source, token)) first = std::min(token.begin, first.value_or(token.begin));
+    };
+    examine(tree.abandoned);
+    for (auto const& node : tree.all())
+        if (is_broker_statement(node.kind) || node.kind == Kind::qualified_name ||
+            node.kind == Kind::linked_server || node.kind == Kind::hidden_service)
+            examine(subtree(node));
+    return first;
+}
+
 }  // namespace
 }  // namespace tsql
 
@@ -143,6 +174,8 @@ Parsed parse_within(Batch const& batch, tsql::Syntax syntax, std::size_t most) t
     if (tree.late_definition && is_sent_whole) parsed.late_definition = batch.place_of(*tree.late_definition);
     if (auto const lost = tsql::first_lost_character(source, tree))
         parsed.lost_character = batch.place_of(*lost);
+    if (auto const unclosed = tsql::first_unclosed_name(source, tree))
+        parsed.unclosed_name = batch.place_of(*unclosed);
     for (auto const offset : batch.refused()) {
         bool const is_bad_character =
             text[offset] == '\xE2' || text[offset] == '\\';  // a curly quote or an escape
@@ -167,7 +200,7 @@ Parsed parse_within(Batch const& batch, tsql::Syntax syntax, std::size_t most) t
                                    .severity = finding.severity,
                                    .message = std::move(finding.message),
                                    .certainty = finding.certainty,
-                                   .is_omission = finding.kind == RemarkKind::dialog_not_evaluated,
+                                   .is_omission = finding.is_omission,
                                    .kind = finding.kind});
     return parsed;
 } catch (tsql::TooLarge const&) {

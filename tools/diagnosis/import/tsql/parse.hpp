@@ -26,6 +26,8 @@ struct Parsed {
     std::vector<Place> harmless_refusals = {};
     /// The first character that decoding lost in code, or in a name or option of a Service Broker statement.
     std::optional<Place> lost_character = std::nullopt;
+    /// The first name or string that seems to have swallowed other statements, and perhaps their passwords.
+    std::optional<Place> unclosed_name = std::nullopt;
     /// As in SetOptions, from the start of the batch.
     bool precedes_data = false;
     /// Those that `parse_procedure` found, with their defaults.

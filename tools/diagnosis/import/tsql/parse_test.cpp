@@ -432,13 +432,12 @@ TEST(Database, NeedsACommaBehindABrokerChange) {
 // Services and endpoints.
 
 TEST(Service, IsCreatedAndDropped) {
-    auto const service = only<CreateService>(
-        "CREATE SERVICE [//a/b] AUTHORIZATION dbo ON QUEUE dbo.[q] ([//c], [DEFAULT], DEFAULT)");
+    auto const service =
+        only<CreateService>("CREATE SERVICE [//a/b] AUTHORIZATION dbo ON QUEUE dbo.[q] ([//c], [DEFAULT])");
     EXPECT_EQ(service.service.text, "//a/b");
-    ASSERT_EQ(service.contracts.size(), 3U);
+    ASSERT_EQ(service.contracts.size(), 2U);
     EXPECT_EQ(service.contracts[0].text, "//c");
     EXPECT_EQ(service.contracts[1].text, "DEFAULT");
-    EXPECT_EQ(service.contracts[2].text, "DEFAULT");
     EXPECT_THAT(only<CreateService>("CREATE SERVICE s ON QUEUE q").contracts, IsEmpty());
     EXPECT_EQ(only<DropService>("DROP SERVICE [s];").service.text, "s");
     EXPECT_EQ(routes_in("ALTER SERVICE s ON QUEUE q (ADD CONTRACT c, DROP CONTRACT d) DROP ROUTE r"), "-r");

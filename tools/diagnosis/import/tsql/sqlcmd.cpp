@@ -52,7 +52,7 @@ std::string_view first_line(std::string_view text) {
     return text.substr(0, static_cast<std::size_t>(end - text.begin()));
 }
 
-Connection connection(std::string server, Place place) {
+Connection connection(std::string server) {
     Connection result;
     std::string_view rest = server;
     // tcp:, np:, lpc:, admin:
@@ -68,16 +68,7 @@ Connection connection(std::string server, Place place) {
     }
     result.host = std::string(rest);
     result.server = std::move(server);
-    result.place = std::move(place);
     return result;
-}
-
-// A connection string, a URL or a list of sqlcmd options can contain a password.
-bool may_have_login(std::string server) {
-    std::replace(server.begin(), server.end(), '\t', ' ');
-    server.insert(0, " ");
-    return server.find_first_of("=@") != std::string::npos || server.find(" -") != std::string::npos ||
-           server.find(" /") != std::string::npos;
 }
 
 class ScriptReader {
@@ -315,15 +306,15 @@ private:
                    "earlier statements in this batch also run on the new server; add GO before :connect");
         // $(SQLCMDSERVER) is the server of the current connection.
         if (!ascii::equal_without_case(argument, "$(SQLCMDSERVER)") || variables_.contains("SQLCMDSERVER"))
-            server_ = expanded_argument(argument);
-        if (may_have_login(server_)) {
+            current_ = connection(expanded_argument(argument));
+        if (!tsql::is_server_name(current_.server)) {
             report(Severity::error,
                    fmt::format(":connect: expected {}, found a connection string or an option",
                                expected_behind(":connect")));
-            // What follows is not for the previous server. Fix scripts do not connect to a name of this form.
-            server_ = may_have_login(argument) ? fmt::format("$(line {})", file().position.line) : argument;
+            current_ = {.refusal = ++refused_servers_};
         }
-        script_.steps.emplace_back(connection(server_, here()));
+        current_.place = here();
+        script_.steps.emplace_back(current_);
     }
 
     void skip_include(std::string problem) {
@@ -550,7 +541,8 @@ private:
     std::set<std::string, LessWithoutCase> undefined_;
     // The piece of the batch and the value at each use of a variable.
     std::map<std::string, std::vector<std::pair<std::size_t, std::string>>, LessWithoutCase> used_in_batch_;
-    std::string server_{local_server};
+    Connection current_ = connection(std::string(local_server));
+    std::size_t refused_servers_ = 0;
 };
 
 }  // namespace

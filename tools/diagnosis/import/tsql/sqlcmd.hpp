@@ -28,12 +28,14 @@ using ScriptVariables = std::map<std::string, std::string, LessWithoutCase>;
 
 /// `:connect HOST[\INSTANCE][,PORT]`: what follows is for another instance.
 struct Connection {
-    std::string host;
+    std::string host = {};
     std::optional<std::string> instance = std::nullopt;
     std::optional<int> port = std::nullopt;
     /// HOST, INSTANCE and PORT as they are written.
-    std::string server;
-    Place place;
+    std::string server = {};
+    Place place = {};
+    /// Numbers the script's servers that are unknown because their names may contain a password, from 1.
+    std::size_t refusal = 0;
 };
 
 /// `:on error`: what becomes of the script when a batch has failed.

@@ -162,6 +162,12 @@ struct action<without_colon> : takes_word {};
 
 }  // namespace line
 
+struct server_part : star<not_at<sor<space, one<';', '=', '@', ','>>>, any_character> {};
+struct option_sign : sor<one<'-', '/'>, pegtl::utf8::range<0x2010, 0x2015>> {};
+struct server
+    : seq<not_at<option_sign>, server_part, opt<star<one<' '>>, one<','>, star<one<' '>>, server_part>, eof> {
+};
+
 // `$(name)`
 struct reference_name : plus<sor<word_part, lost_character, one<'-', '.'>>> {};
 struct reference : seq<pegtl::string<'$', '('>, reference_name, one<')'>> {};
@@ -187,6 +193,8 @@ std::optional<SqlcmdLine> sqlcmd_line(std::string_view text) {
     if (!pegtl::parse<line::all, line::action>(in, result)) return std::nullopt;
     return result;
 }
+
+bool is_server_name(std::string_view text) { return beginning<server>(text).has_value(); }
 
 std::optional<std::string_view> variable_reference(std::string_view text) {
     auto found = beginning<reference>(text);

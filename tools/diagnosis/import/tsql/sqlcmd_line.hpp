@@ -44,6 +44,9 @@ struct SqlcmdLine {
 /// within strings, names and comments.
 std::optional<SqlcmdLine> sqlcmd_line(std::string_view text);
 
+/// False for a connection string, a URL or a list of options, any of which can contain a password.
+bool is_server_name(std::string_view text);
+
 /// `$(name)` at the beginning of a text: the name.
 std::optional<std::string_view> variable_reference(std::string_view text);
 

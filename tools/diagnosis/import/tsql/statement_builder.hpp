@@ -22,6 +22,7 @@ struct Finding {
     bool rejects_batch = false;
     Certainty certainty = Certainty::certain;
     RemarkKind kind = RemarkKind::other;
+    bool is_omission = false;
 };
 
 Finding omitted_dialog(std::uint32_t offset, std::string_view reason);

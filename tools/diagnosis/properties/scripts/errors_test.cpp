@@ -25,7 +25,8 @@ std::vector<std::string> remarks_after(std::string const& script, Severity sever
 }
 
 TEST(DropOfAMissingObject, PutsTheRestOfItsBatchInDoubt) {
-    for (std::string const object : {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "REMOTE SERVICE BINDING"}) {
+    for (std::string const object :
+         {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "MESSAGE TYPE", "REMOTE SERVICE BINDING"}) {
         SCOPED_TRACE(object);
         auto const drop = "DROP " + object + " Gone ";
         EXPECT_THAT(remarks_after(drop), ElementsAre(HasSubstr("'Gone' does not exist")));
@@ -38,7 +39,8 @@ TEST(DropOfAMissingObject, PutsTheRestOfItsBatchInDoubt) {
 }
 
 TEST(DropOfAnObjectThatMayBeMissing, PutsTheRestOfItsBatchInDoubt) {
-    for (std::string const object : {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "REMOTE SERVICE BINDING"}) {
+    for (std::string const object :
+         {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "MESSAGE TYPE", "REMOTE SERVICE BINDING"}) {
         auto const drop = perhaps + "DROP " + object + " Gone ";
         EXPECT_EQ(verdicts_after(drop + "DROP ROUTE Out"), "++?") << object;
         EXPECT_EQ(verdicts_after(drop + "\nGO\nDROP ROUTE Out"), "++-") << object;
@@ -70,7 +72,8 @@ TEST(OtherErrors, EndOnlyTheirStatement) {
 }
 
 TEST(DropIfExists, FailsItsBatchForABrokerObject) {
-    for (std::string const object : {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "REMOTE SERVICE BINDING"}) {
+    for (std::string const object :
+         {"ROUTE", "SERVICE", "QUEUE", "CONTRACT", "MESSAGE TYPE", "REMOTE SERVICE BINDING"}) {
         auto const batch = "DROP ROUTE Out DROP " + object + " IF EXISTS Gone";
         EXPECT_THAT(remarks_after(batch), ElementsAre(HasSubstr("message 156: DROP " + object)));
         EXPECT_EQ(verdicts_after(batch), "+++") << object;
@@ -160,6 +163,134 @@ TEST(DropDatabase, DropsOnlyItsOwnContracts) {
         remarks_after(terms + "USE master DROP DATABASE Store CREATE DATABASE Store USE Store" + service),
         ElementsAre(HasSubstr("contract 'Terms' does not exist")));
     EXPECT_THAT(remarks_after(terms + "CREATE DATABASE Shop DROP DATABASE Shop" + service), IsEmpty());
+}
+
+TEST(MessageType, MustExistForAContractAndCannotBeDroppedWhileOneUsesIt) {
+    std::string const type = " CREATE MESSAGE TYPE Note ";
+    std::string const contract = " CREATE CONTRACT Notes (Note SENT BY ANY) ";
+    std::string const drop = " DROP MESSAGE TYPE Note ";
+    EXPECT_THAT(remarks_after(contract), ElementsAre(HasSubstr("message type 'Note' does not exist")));
+    EXPECT_THAT(remarks_after(type + type), ElementsAre(HasSubstr("2714: message type")));
+    EXPECT_THAT(remarks_after(type + contract + drop), ElementsAre(HasSubstr("contract 'Notes' uses it")));
+    for (auto const& script : std::vector<std::string>{
+             "USE Other" + contract, type + contract + "DROP CONTRACT Notes" + drop,
+             type + contract + "DROP CONTRACT Notes CREATE CONTRACT Notes ([DEFAULT] SENT BY ANY)" + drop,
+             type + perhaps + contract + "CREATE CONTRACT Notes ([DEFAULT] SENT BY ANY)" + drop,
+             type + contract + "BEGIN TRAN DROP CONTRACT Notes ROLLBACK" + drop + perhaps + type})
+        EXPECT_THAT(remarks_after(script), IsEmpty()) << script;
+}
+
+TEST(Guard, ProtectsOnlyTheObjectThatItNames) {
+    auto const guarded = [](std::string const& test) {
+        return verdicts_after(terms + "IF " + test + " DROP CONTRACT Gone DROP ROUTE Out");
+    };
+    EXPECT_EQ(guarded("EXISTS (SELECT * FROM sys.service_contracts WHERE name = 'Gone')"), "++-");
+    EXPECT_EQ(guarded("EXISTS (SELECT * FROM sys.service_contracts WHERE name = 'Terms')"), "++?");
+    EXPECT_EQ(guarded("NOT EXISTS (SELECT * FROM sys.service_contracts WHERE name = 'Gone')"), "++?");
+}
+
+TEST(Guard, WithAJoinFindsNothingIfTheObjectIsMissing) {
+    auto const joined = [](std::string const& queue) {
+        return verdicts_after(
+            "IF NOT EXISTS (SELECT 1 FROM sys.service_queues q JOIN sys.schemas s ON s.schema_id = "
+            "q.schema_id "
+            "WHERE q.name = '" +
+            queue + "' AND s.name = 'dbo') DROP ROUTE Out");
+    };
+    EXPECT_EQ(joined("Spare"), "++-");
+    EXPECT_EQ(joined("StockQueue"), "++?");
+}
+
+TEST(AbortedTransaction, PutsItsEarlierChangesInDoubt) {
+    auto const caught = [](std::string const& option, std::string const& failing) {
+        return verdicts_after(option + " BEGIN TRAN DROP ROUTE Out BEGIN TRY " + failing +
+                              " END TRY BEGIN CATCH END CATCH COMMIT");
+    };
+    EXPECT_EQ(caught("", "CREATE QUEUE StockQueue"), "++-");
+    EXPECT_EQ(caught("SET XACT_ABORT ON", "CREATE QUEUE StockQueue"), "++?");
+    EXPECT_EQ(caught("", "DROP SERVICE Gone"), "++?");
+}
+
+TEST(Branches, ThatAllCreateAQueueLeaveNoDoubtAboutIt) {
+    auto const moved = [](std::string const& choice) {
+        return verdicts_after(choice + " ALTER SERVICE Stock ON QUEUE Spare");
+    };
+    std::string const create = " CREATE QUEUE Spare ";
+    EXPECT_EQ(moved(perhaps + create + "ELSE" + create + "WITH RETENTION = ON"), "+++");
+    EXPECT_EQ(moved(perhaps + create + "ELSE" + create + "WITH STATUS = OFF"), "?++");
+    EXPECT_EQ(moved(perhaps + create + "ELSE CREATE QUEUE Other"), "?++");
+    EXPECT_EQ(moved(perhaps + create + "ELSE" + perhaps + create), "?++");
+    EXPECT_EQ(moved("BEGIN TRAN" + perhaps + create + "ELSE" + create + "ROLLBACK"), "?++");
+}
+
+std::string activated_by(std::string const& procedure) {
+    return "\nGO\nCREATE QUEUE Next WITH ACTIVATION (PROCEDURE_NAME = " + procedure +
+           ", MAX_QUEUE_READERS = 1, EXECUTE AS OWNER) DROP SERVICE Stock "
+           "CREATE SERVICE Stock ON QUEUE Next ([DEFAULT])";
+}
+
+TEST(ActivationProcedure, MustPrecedeItsQueueInANewDatabase) {
+    std::string const reader = "CREATE PROCEDURE Reader AS RETURN\nGO\n";
+    for (auto const& script : std::vector<std::string>{
+             activated_by("Reader"), activated_by("Store.dbo.Reader"), reader + activated_by("app.Reader"),
+             reader + "DROP PROCEDURE Reader" + activated_by("Reader"),
+             activated_by("Reader") + "\nGO\n" + reader,
+             "EXEC sp_addrolemember 'db_owner', 'app'" + activated_by("Reader")}) {
+        EXPECT_THAT(remarks_after(script), testing::Contains(HasSubstr("procedure 'Reader' does not exist")));
+        EXPECT_EQ(verdicts_after(script), "-++") << script;
+    }
+    EXPECT_EQ(verdicts_after(perhaps + "EXEC ('CREATE PROCEDURE Reader AS RETURN')" + activated_by("Reader")),
+              "?++");
+}
+
+TEST(ActivationProcedure, IsAssumedIfAnythingMayHaveCreatedIt) {
+    for (std::string const before :
+         {"CREATE PROCEDURE dbo.READER AS RETURN", "EXEC ('CREATE PROCEDURE Reader AS RETURN')",
+          "IF OBJECT_ID('Reader', 'P') IS NULL EXEC ('CREATE PROCEDURE Reader AS RETURN')",
+          "EXEC ('CREATE PROCEDURE ' + @name + ' AS RETURN')", "EXEC Tools.dbo.InstallReaders",
+          "EXEC sp_rename 'Draft', 'Reader'", "ALTER SCHEMA dbo TRANSFER app.Reader"})
+        EXPECT_EQ(verdicts_after(before + activated_by("Reader")), "+++") << before;
+    EXPECT_EQ(verdicts_after(activated_by("Books.dbo.Reader")), "+++");
+    EXPECT_EQ(verdicts_of({{"1.sql", working_setup},
+                           {"2.sql", ":connect store\nUSE Store" + activated_by("Reader")}}),
+              "+++");
+}
+
+TEST(SyntaxError, InADefinitionPutsItsBatchInDoubt) {
+    for (std::string const statement :
+         {"CREATE MESSAGE TYPE Note VALIDATION NONE", "CREATE MESSAGE TYPE Note VALIDATION = VALID_XML",
+          "CREATE MESSAGE TYPE dbo.Note", "CREATE CONTRACT Notes",
+          "CREATE CONTRACT Notes ([DEFAULT] SENT BY BOTH)", "CREATE CONTRACT Notes ([DEFAULT] SENT BY ANY,)",
+          "CREATE QUEUE Spare STATUS = ON", "CREATE QUEUE Spare WITH RETENTION = ON STATUS = ON",
+          "CREATE QUEUE Spare ON PRIMARY", "CREATE QUEUE Spare WITH ACTIVATION (EXECUTE AS app)",
+          "CREATE SERVICE Spare ON QUEUE TillQueue (DEFAULT)"}) {
+        EXPECT_THAT(remarks_after(statement + "; DROP ROUTE Out"), ElementsAre(HasSubstr("expected")))
+            << statement;
+        EXPECT_EQ(verdicts_after(statement + "; DROP ROUTE Out"), "++?") << statement;
+    }
+}
+
+TEST(QueueOptions, SetTheStatusOnlyAtTheTopLevel) {
+    auto const with = [](std::string const& options) {
+        return verdicts_after("CREATE QUEUE Spare WITH " + options + " ALTER SERVICE Stock ON QUEUE Spare");
+    };
+    EXPECT_EQ(with("RETENTION = OFF, POISON_MESSAGE_HANDLING (STATUS = OFF), ACTIVATION (STATUS = OFF) ON "
+                   "[PRIMARY]"),
+              "+++");
+    EXPECT_EQ(with("RETENTION = ON, STATUS = OFF"), "-++");
+}
+
+TEST(UnknownOption, PutsOnlyItsStatementInDoubt) {
+    for (std::string const option : {"COMPRESSION = ON", "LIMITS (ROWS = 5)", "ACTIVATION (PRIORITY = 1)"}) {
+        auto const script =
+            "CREATE QUEUE Spare WITH " + option + " ALTER SERVICE Stock ON QUEUE Spare DROP ROUTE Out";
+        EXPECT_THAT(remarks_after(script), IsEmpty()) << option;
+        EXPECT_EQ(verdicts_after(script), "?+-") << option;
+    }
+    EXPECT_EQ(
+        verdicts_after("CREATE MESSAGE TYPE Note VALIDATION = JSON CREATE CONTRACT Notes (Note SENT BY ANY) "
+                       "DROP SERVICE Stock CREATE SERVICE Stock ON QUEUE StockQueue ([DEFAULT], Notes)"),
+        "?++");
 }
 
 TEST(LateDefinition, PutsItsBatchInDoubt) {
