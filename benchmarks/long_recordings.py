@@ -59,6 +59,20 @@ def stores(count: int) -> Json:
                     lambda cycle: {"to_broker_instance": identifier(cycle + 1)}, has_replies=True)
 
 
+def hub_with_stores(count: int) -> Json:
+    """Each store begins its conversations while its link is down. The hub is restored halfway."""
+    def changes(cycle: int, second: int) -> list[Json]:
+        link = {"from": "hub", "to": f"store{cycle}"}
+        restore = event(second, "identifier-changed", instance="hub", database="Data", service_broker_guid=identifier(count + 1))
+        return [event(second, "link-down", **link), event(second + 22, "link-up", **link), *([restore] if cycle == count // 2 else [])]
+
+    routes = [route("Orders", f"store{number}") | {"name": f"Store{number}", "broker_instance": identifier(number + 1)}
+              for number in range(count)]
+    instances = [server("hub", 0, "Parts", routes)]
+    instances += [server(f"store{number}", number + 1, "Orders", [route("Parts", "hub")]) for number in range(count)]
+    return timeline(instances, count, changes, lambda cycle: {"instance": f"store{cycle}"}, has_replies=True)
+
+
 def restores(count: int) -> Json:
     def restore(cycle: int, second: int) -> list[Json]:
         return [event(second, "identifier-changed", instance="store", database="Data", service_broker_guid=identifier(cycle + 2))]
@@ -66,21 +80,22 @@ def restores(count: int) -> Json:
     return timeline(pair(), count, restore, lambda cycle: {})
 
 
-def record(program: Path, path: Path, given: Json) -> list[Any]:
+def record(program: Path, path: Path, given: Json, level: str) -> list[Any]:
     """Writes the simulator's history as a recording, and returns the command that permits it."""
     text = json.dumps(given)
     steps = subprocess.check_output([program, "simulate", "--json", "-"], input=text, text=True).splitlines()
     path.write_text(f'{{"timeline": {text}, "history": [{",".join(steps)}]}}', encoding="utf-8")
-    command: list[Any] = [program, "check-history", path]
+    command: list[Any] = [program, "check-history", "--level", level, path]
     subprocess.check_output(command)
     return command
 
 
 def lines(program: Path, measure: Measure) -> Iterator[tuple[str, float, float | None]]:
-    shapes = (("outages in which conversations expire", expiring, 1_500), ("stores that each restart", stores, 500),
-              ("new identifiers of a target", restores, 300))
+    shapes = (("outages in which conversations expire", expiring, 1_500, "steps"), ("stores that each restart", stores, 500, "steps"),
+              ("new identifiers of a target", restores, 300, "steps"),
+              ("stores whose links to a hub each fail, deliveries only", hub_with_stores, 300, "deliveries"))
     with tempfile.TemporaryDirectory() as folder:
-        for name, shape, size in shapes:
-            small, large = (record(program, Path(folder, f"{count}.json"), shape(count)) for count in (size // 10, size))
+        for name, shape, size, level in shapes:
+            small, large = (record(program, Path(folder, f"{count}.json"), shape(count), level) for count in (size // 10, size))
             ratios = [measure(large)[0] / measure(small)[0] for _ in range(RUNS)]
             yield f"check-history, {size:,} {name} / {size // 10}", statistics.median(ratios), 15

@@ -46,14 +46,20 @@ UtcTime start_of_quiet_period(Timeline const& timeline) {
     return last == events.rend() ? timeline.start() : last->at;
 }
 
+Seconds longest_wait_of(Parameters const& parameters) {
+    auto longest = parameters.match_again_after;
+    for (auto const wait : parameters.resend_after) longest = std::max(longest, wait);
+    return longest;
+}
+
 Chronology::Chronology(Timeline const& timeline, Timing timing)
     : timeline_(timeline),
       timing_(timing),
-      longest_wait_(timeline.parameters().match_again_after),
+      longest_wait_(longest_wait_of(timeline.parameters())),
       messages_(timeline),
+      phases_by_link_(timeline.instances().size()),
       outages_(timeline.instances().size()),
       dialogs_(timeline.conversations().size()) {
-    for (auto const wait : timeline.parameters().resend_after) longest_wait_ = std::max(longest_wait_, wait);
     for (auto const& setup : timeline.instances()) {
         instances_.emplace(setup.name, instances_.size());
         if (!setup.instance.pending_route_requests().empty()) has_dynamic_routing_ = true;
@@ -149,7 +155,8 @@ void Chronology::add_phases() {
         auto const& [begin, view] = phases_[i];
         auto const* event = begin == view.now ? &timeline_.events()[view.version - 1].kind : nullptr;
         if (auto const* link = std::get_if<LinkReach>(event)) {
-            for (auto const end : {link->one, link->other}) phases_by_instance_[end].push_back(i);
+            phases_by_link_[link->one][link->other].push_back(i);
+            phases_by_link_[link->other][link->one].push_back(i);
         } else {
             auto const* reach = std::get_if<InstanceReach>(event);
             phases_by_instance_[reach == nullptr ? std::nullopt : std::optional(reach->instance)].push_back(
@@ -209,13 +216,22 @@ std::size_t Chronology::phase_of(std::size_t event) const {
 }
 
 std::size_t Chronology::next_phase(std::size_t phase, std::set<InstanceNumber> const& instances) const {
-    auto const next_for = [&](std::optional<InstanceNumber> instance) {
-        auto const all = events_under(phases_by_instance_, instance);
-        auto const later = count_before(all, phase + 1);
-        return later < all.size() ? all[later] : phases_.size();
+    auto next = phases_.size();
+    auto const consider = [&](std::span<std::size_t const> all) {
+        if (auto const later = count_before(all, phase + 1); later < all.size())
+            next = std::min(next, all[later]);
     };
-    auto next = next_for(std::nullopt);
-    for (auto const instance : instances) next = std::min(next, next_for(instance));
+    consider(events_under(phases_by_instance_, std::optional<InstanceNumber>()));
+    for (auto const instance : instances) {
+        consider(events_under(phases_by_instance_, std::optional(instance)));
+        // Scans the shorter list, because a hub has many links and a search can visit many stores.
+        auto const& links = phases_by_link_[instance];
+        if (instances.size() < links.size())
+            for (auto const other : instances) consider(events_under(links, other));
+        else
+            for (auto const& [other, all] : links)
+                if (instances.contains(other)) consider(all);
+    }
     return next;
 }
 

@@ -29,6 +29,7 @@ std::string send_window_note();
 
 /// The time of the last event other than `advance`.
 UtcTime start_of_quiet_period(Timeline const& timeline);
+Seconds longest_wait_of(Parameters const& parameters);
 
 /// The network after `version` events, with routes expired as of `now`.
 struct NetworkView {
@@ -201,8 +202,9 @@ private:
     bool has_dynamic_routing_ = false;
     std::set<BrokerIdentifier> mirrored_;
     std::vector<Phase> phases_;
-    // A phase in which an instance or link goes down or up is listed for that instance, or the link's ends.
-    // Every other phase is listed under `nullopt`.
+    // The phases in which a link goes down or up, by both of its ends.
+    std::vector<std::map<InstanceNumber, std::vector<std::size_t>>> phases_by_link_;
+    // The same for an instance. Every other phase is listed under `nullopt`.
     std::map<std::optional<InstanceNumber>, std::vector<std::size_t>> phases_by_instance_;
     std::vector<std::vector<Outage>> outages_;
     std::vector<Dialog> dialogs_;

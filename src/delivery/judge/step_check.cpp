@@ -471,7 +471,12 @@ private:
         if (step_.kind == ObservationKind::request_route)
             return {{id(Rule::match_4), id(RuleOverTime::dynamic_1)},
                     "matching does not end at MATCH-4, or a request is already pending"};
-
+        if (step_.kind == ObservationKind::unreachable &&
+            std::any_of(candidates.begin(), candidates.end(), [&](CandidateStep const& one) {
+                return !one.broken_rule && !one.partner && one.step.object == step_.object;
+            }))
+            return {{id(is_at_sender() ? RuleOverTime::ack_1 : RuleOverTime::forward_2)},
+                    "the address is right, but it can be reached at that time"};
         return {rules_behind(candidates, step_, ignores_pin()), "no permitted decision leads to this step"};
     }
 

@@ -66,11 +66,11 @@ public:
     [[nodiscard]] virtual Chronology const& chronology() const = 0;
     /// Sorted by message.
     [[nodiscard]] virtual std::vector<Delivery> deliveries() const = 0;
-    /// Whether the history shows that a target's `send` event took effect.
+    /// Whether a target's `send` event may have taken effect, by the history's steps or deliveries.
     virtual bool is_reply_sent(std::size_t event) = 0;
     /// When the loss of a side's first undelivered message becomes a violation, or `never`.
     virtual UtcTime delivery_deadline(MessageKey key) = 0;
-    /// If some path led to the receiver of that message for a whole quiet period, why it is not required.
+    /// If some path was open long enough to deliver that message, why its delivery is not required.
     virtual std::optional<std::string_view> unexplained_loss(MessageKey key) = 0;
     /// The messages whose acknowledgement or release is missing but not yet due, with the deadline.
     [[nodiscard]] virtual std::map<MessageKey, UtcTime> steps_due_after_end() const { return {}; }

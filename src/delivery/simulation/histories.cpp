@@ -33,7 +33,7 @@ public:
         for (std::size_t node = 0; node < edges_.size(); ++node) {
             auto const state = std::exchange(states_[node], {}).value();
             if (!run_to_choice(node, state) && !branch(node, state)) return Histories::End::too_many_ways;
-            if (size() > bounds_.states) return Histories::End::too_many_states;
+            if (size() > bounds_.states || choices_ > bounds_.choices) return Histories::End::too_many_states;
             if (bounds_.is_canceled && bounds_.is_canceled()) return Histories::End::canceled;
         }
         return Histories::End::complete;
@@ -75,6 +75,7 @@ private:
         if (auto const scenario = network_.next_decision(start);
             scenario && has_too_many_ways(*scenario, profile_))
             return false;
+        ++choices_;
         PathArbiter arbiter(profile_);
         do {
             auto state = start;
@@ -104,6 +105,7 @@ private:
     ProfileOverTime const& profile_;
     Bounds const& bounds_;
     std::size_t passed_states_ = 0;  // within the edges
+    std::size_t choices_ = 0;
     std::unordered_map<std::string, std::size_t> places_;
     std::vector<std::vector<Edge>> edges_;
     std::unordered_map<std::size_t, Backlog> backlogs_;
@@ -186,6 +188,18 @@ Backlog sample(Timeline const& timeline, std::uint64_t seed, ProfileOverTime con
     while (network.step(state, arbiter, listener)) {
     }
     return network.backlog(state);
+}
+
+std::optional<History> sample_within(std::size_t states, Timeline const& timeline, std::uint64_t seed,
+                                     ProfileOverTime const& profile) {
+    Network const network(timeline, profile, Statuses::left_out);
+    auto state = network.start();
+    SamplingArbiter arbiter(seed, profile.decision);
+    History history;
+    Listener const record = [&](Observation const& one) { history.push_back(one); };
+    for (std::size_t i = 0; i < states; ++i)
+        if (!network.step(state, arbiter, record)) return history;
+    return std::nullopt;
 }
 
 }  // namespace ssbroute::delivery

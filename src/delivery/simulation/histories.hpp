@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <functional>
+#include <limits>
 #include <optional>
 #include <vector>
 
@@ -17,6 +18,8 @@ namespace ssbroute::delivery {
 struct Bounds {
     std::size_t states = 100'000;
     std::size_t histories = 1'000;
+    /// The choices on all paths together. Exceeding it counts as too many states.
+    std::size_t choices = std::numeric_limits<std::size_t>::max();
     /// If set, it is polled, and ends the exploration by returning true.
     std::function<bool()> is_canceled = {};
 };
@@ -41,5 +44,9 @@ Histories explore(Timeline const& timeline, ProfileOverTime const& profile, Boun
 /// One permitted history, drawn from a seed; `listener` hears it as it happens, and nothing of it is kept.
 Backlog sample(Timeline const& timeline, std::uint64_t seed, ProfileOverTime const& profile,
                Listener const& listener, Statuses statuses = Statuses::left_out);
+
+/// The same history, or nothing if the simulation has more states than that.
+std::optional<History> sample_within(std::size_t states, Timeline const& timeline, std::uint64_t seed,
+                                     ProfileOverTime const& profile);
 
 }  // namespace ssbroute::delivery

@@ -133,6 +133,11 @@ TEST(HistoriesTest, AsManyStatesAsTheBoundAreNotTooMany) {
     EXPECT_EQ(explore(two_targets(3), {}, {.states = states - 1}).end, Histories::End::too_many_states);
 }
 
+TEST(HistoriesTest, TooManyChoicesCountAsTooManyStates) {
+    EXPECT_EQ(explore(two_targets(3), {}, {.choices = 0}).end, Histories::End::too_many_states);
+    EXPECT_EQ(explore(two_targets(3), {}, {.choices = 8}).end, Histories::End::complete);
+}
+
 // The last step of a message that passes three forwarders with a forward limit of 1, and then goes to `last`.
 ObservationKind end_of_chain(std::string const& last, ForwardLimit reading) {
     auto const toward = [](std::string const& name) -> std::vector<Route> {

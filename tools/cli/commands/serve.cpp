@@ -1,5 +1,6 @@
 #include "cli/commands/serve.hpp"
 
+#include <fmt/format.h>
 #include <optional>
 #include <string>
 #include <utility>
@@ -49,9 +50,9 @@ OrderedJson reply(formats::Question const& question, QuestionOptions const& opti
 // Every history, unless there are too many.
 std::optional<std::vector<delivery::History>> all_histories(delivery::Timeline const& timeline,
                                                             ProfileOverTime const& profile) {
-    // The search polls before and after each choice. N paths have at most 4 N such states.
+    // N paths have fewer than N choices.
     delivery::Bounds bounds;
-    bounds.is_canceled = [left = 4 * bounds.histories]() mutable { return left-- == 0; };
+    bounds.choices = bounds.histories;
     auto found = delivery::explore(timeline, profile, bounds);
     if (found.end != delivery::Histories::End::complete) return std::nullopt;
     return std::move(found.histories);
@@ -68,10 +69,13 @@ OrderedJson reply(formats::TimelineQuestion const& question, QuestionOptions con
             line["histories"].push_back(formats::write_history(history, Account::observable));
         return line;
     }
-    delivery::History history;
-    delivery::sample(question.timeline, options.seed.value_or(0), profile,
-                     [&](delivery::Observation const& one) { history.push_back(one); });
-    line["history"] = formats::write_history(history, Account::observable);
+    constexpr std::size_t most_states = 150'000;
+    if (auto const one =
+            delivery::sample_within(most_states, question.timeline, options.seed.value_or(0), profile))
+        line["history"] = formats::write_history(*one, Account::observable);
+    else
+        line["unsupported"] =
+            fmt::format("one history has more than {} states; use `ssbroute simulate`", most_states);
     return line;
 }
 

@@ -264,3 +264,13 @@ LINES
     run -0 ssbroute serve <requests
     contains '"id":1' 'limit of 10,000,000 values' '"id":2'
 }
+
+@test "a history of unlimited length is unsupported, and the next request is answered" {
+    local timeline='{"start": "2026-01-01T00:00:00Z", "instances": [{"name": "a", "instance": {"databases": [{"name": "Shop", "services": ["Orders"]}, {"name": "msdb"}]}}],
+        "conversations": [{"id": "c", "instance": "a", "database": "Shop", "from_service_name": "Orders", "to_service_name": "Parts"}],
+        "events": [{"at": "2026-01-01T00:00:00Z", "event": "send", "message": "m", "conversation": "c"}, {"at": "END", "event": "advance"}]}'
+    timeline=${timeline//$'\n'/}
+    printf '{"id": %s, "timeline": %s}\n' 1 "${timeline/END/9999-01-01T00:00:00Z}" 2 "${timeline/END/2026-01-02T00:00:00Z}" >requests.jsonl
+    run -0 ssbroute serve --sample 1 <requests.jsonl
+    contains '{"id":1,"unsupported":"one history has more than 150000 states' '{"id":2,"history":'
+}

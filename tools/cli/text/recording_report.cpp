@@ -88,8 +88,8 @@ std::string coverage_lines(delivery::Coverage const& coverage) {
             early->record_until.text());
     if (auto const& loss = coverage.unexplained)
         lines += fmt::format(
-            "{} may be lost: a path to its receiver was open for a whole quiet period, but its delivery "
-            "cannot be required, because {}\n",
+            "{} may be lost: a path to its receiver was open, but its delivery cannot be required, "
+            "because {}\n",
             visible(loss->message), loss->reason);
     if (coverage.sent == 0) lines += "the recording tests nothing; add a `send` event to the timeline\n";
     return lines;

@@ -114,6 +114,38 @@ TEST_P(CoverageTest, CountsAReplyOnlyIfItsTargetWasReached) {
               "1 of 2 undelivered, reply until 170");
 }
 
+TEST_P(CoverageTest, DoubtsAReplyWithinTheToleranceOfItsTargetsFirstDelivery) {
+    auto const reply_at = [&](Seconds when) {
+        set_up({route_to("store")}, {cut(0), send(0, "m"), repair(30), send_reply(when, "r"), end(900)});
+        return coverage(joined({{step(0, "shop", "m", Kind::unreachable, "store")}, direct(60)}));
+    };
+    EXPECT_EQ(reply_at(58), "0 of 1 undelivered");
+    EXPECT_THAT(reply_at(59), testing::EndsWith("if the reply was never sent, remove its `send` event"));
+    EXPECT_THAT(reply_at(60), StartsWith("1 of 2 undelivered, r: its target may have had no message yet"));
+}
+
+TEST_P(CoverageTest, APinExplainsTheLossOfAnotherTargetsReply) {
+    parts.parameters.resend_after = {60};
+    set_up({route_to("store", guid_1), route_to("depot", guid_2)}, {});
+    add_depot();
+    SendMessage reply{"r", 0, SentBy::target};
+    reply.from = {at_hub, "Parts"};
+    parts.events = {send(0, "m"), acknowledge(70), event(80, reply), end(260)};
+    auto history =
+        joined({direct(0),
+                {step(60, "shop", "m", Kind::send, "depot"), step(60, "depot", "m", Kind::deliver, "Parts")},
+                pinning(70)});
+    for (Seconds const when : {80, 140, 200, 260})
+        history =
+            joined({history,
+                    {step(when, "depot", "r", Kind::send, "shop"), step(when, "shop", "r", Kind::discard)}});
+    // Deliveries do not show the pin.
+    if (GetParam() == Level::deliveries)
+        EXPECT_THAT(coverage(history), HasSubstr("r: replies are optional"));
+    else
+        EXPECT_EQ(coverage(history), "1 of 2 undelivered");
+}
+
 TEST_P(CoverageTest, ALoggedDiscardExplainsALossWithoutResending) {
     set_up({route_to("hub")}, {send(0, "m"), end(150)});
     EXPECT_EQ(coverage({step(0, "shop", "m", Kind::send, "hub"), step(0, "hub", "m", Kind::discard)}),
@@ -139,25 +171,32 @@ public:
     UnexplainedLossTest() { parts.parameters.resend_after = {60}; }
 };
 
-TEST_P(UnexplainedLossTest, NeedsAPathThatIsOpenForAWholeQuietPeriod) {
+std::string const too_brief = "the path, the conversation or the recording ended within a quiet period";
+
+TEST_P(UnexplainedLossTest, NeedsAPathThatIsOpenForOneAttempt) {
     auto const stopped_at = [&](Seconds when) {
         set_up({route_to("hub")}, {send(0, "m"), down(when, at_store), end(900)});
         return coverage({});
     };
-    EXPECT_EQ(stopped_at(149), "1 of 1 undelivered");
+    EXPECT_EQ(stopped_at(1), "1 of 1 undelivered");
+    EXPECT_EQ(stopped_at(2), "1 of 1 undelivered, m: " + too_brief);
+    EXPECT_EQ(stopped_at(149), "1 of 1 undelivered, m: " + too_brief);
     EXPECT_THAT(stopped_at(150), StartsWith("1 of 1 undelivered, m: a forwarder may have discarded it"));
+    timing.network_timeout = 10;
+    EXPECT_EQ(stopped_at(11), "1 of 1 undelivered");
     parts.conversations[0].lifetime = 149;
-    EXPECT_EQ(stopped_at(150), "1 of 1 undelivered");
+    EXPECT_EQ(stopped_at(150), "1 of 1 undelivered, m: " + too_brief);
 }
 
 TEST_P(UnexplainedLossTest, CountsThePeriodFromTheLatestDeliveryAndFromANoticedRepair) {
     set_up({route_to("hub")}, {send(0, "m"), send(0, "n"), down(200, at_store), end(900)});
-    EXPECT_EQ(coverage({delivery(51)}), "1 of 2 undelivered");
+    EXPECT_EQ(coverage({delivery(199)}), "1 of 2 undelivered");
+    EXPECT_EQ(coverage({delivery(51)}), "1 of 2 undelivered, n: " + too_brief);
     EXPECT_THAT(coverage({delivery(50)}), StartsWith("1 of 2 undelivered, n: a forwarder"));
     set_up({route_to("hub")},
            {cut(0, at_hub), send(0, "m"), repair(40, at_hub), down(200, at_store), end(900)});
     timing.network_timeout = 11;
-    EXPECT_EQ(coverage({}), "1 of 1 undelivered");
+    EXPECT_EQ(coverage({}), "1 of 1 undelivered, m: " + too_brief);
     timing.network_timeout = 10;
     EXPECT_THAT(coverage({}), StartsWith("1 of 1 undelivered, m: a forwarder"));
 }
