@@ -25,7 +25,7 @@ std::size_t last_released_edition();
 
 /// The edition that `--update-known` records. `./dev refresh` increases it for the first new case after a
 /// release.
-inline constexpr std::size_t current_edition = 11;
+inline constexpr std::size_t current_edition = 12;
 
 /// The first edition that had derived cases.
 inline constexpr std::size_t first_derived_edition = 2;

@@ -22,7 +22,7 @@ OrderedJson found_case(Judgement const& judgement) {
 
 delivery::Timeline adapted_to(delivery::Timeline timeline, DeclaredParameters const& parameters,
                               delivery::Timing timing) {
-    if (parameters.empty() && timing == delivery::Timing()) return timeline;
+    if (is_adapted(timeline, parameters, timing)) return timeline;
     return formats::read_timeline(
                adapted(formats::Json(formats::write_timeline(timeline)), parameters, timing))
         .value();

@@ -84,7 +84,7 @@ public:
     Candidate(Replay replay, ScenarioParts const& golden)
         : base(std::move(replay)), size(size_of(golden)), golden_(golden) {
         for (auto const& variation : variations_of(golden)) {
-            if (variation.route && !matters(variation)) continue;
+            if (variation.kind == "many-names" || (variation.route && !matters(variation))) continue;
             auto const probes = probes_of(golden, variation.rounds);
             if (!probes) continue;
             auto const situations = situations_in(variation, *probes);
@@ -106,7 +106,8 @@ public:
 private:
     static std::vector<Place> places_of(Variation const& variation) {
         auto const& kind = variation.kind;
-        if (variation.is_twin || kind == "dropped" || kind == "toggled") return {Place::first, Place::later};
+        if (variation.is_twin || kind == "dropped" || kind == "toggled" || kind == "distant")
+            return {Place::first, Place::later};
         bool const is_first =
             kind == "plain" || kind == "expired" || kind == "crowd" || kind == "route-for-pin";
         return {is_first ? Place::first : Place::later};
@@ -138,7 +139,7 @@ private:
 
     // A variation counts only if it changes the permitted outcomes. Its situation is then its subject with
     // the direction, the pair of MATCH steps, or the pair of outcomes. `plain` has each pair of rules
-    // instead.
+    // instead. `crowd` and `distant` change no outcome.
     [[nodiscard]] Kinds situations_in(Variation const& variation, std::vector<Probe> probes) const {
         auto const& message = golden_.message;
         Kinds found;
@@ -154,6 +155,12 @@ private:
                            message.sent_by == SentBy::initiator && decision_.match() == "MATCH-2" &&
                            decision_.ends() == "send"
                        ? Kinds{"on a new connection"}
+                       : Kinds{};
+        // Deliveries show an early expiry only if the message should leave.
+        if (variation.kind == "distant")
+            return decision_.ends() == "send"
+                       ? Kinds{fmt::format("outgoing {}, any service {}", golden_.is_outgoing(),
+                                           !variation.route->remote_service_name)}
                        : Kinds{};
         if (variation.kind == "route-for-pin") {
             if (probes[0].permitted != decision_.permitted || decision_.permitted.size() > 1) return {};
@@ -294,6 +301,40 @@ TEST(ReplaySelection, EachKindOfSituationIsInAListedReplay) {
     }
     EXPECT_GT(covered.size(), 500U);
     EXPECT_TRUE(missing.empty()) << fmt::format("append to replays.txt:\n{}", fmt::join(missing, "\n"));
+}
+
+// Some bugs need a value that only one decision has, such as a port above 32,767.
+TEST(ReplaySelection, EachGoldenDecisionThatCanBeReplayedIs) {
+    std::set<std::string> replayed;
+    for (auto const& id : listed_ids())
+        if (auto const replay = Replay::with_id(id).value();
+            replay.words.front() != "as-reply" && replay.words.front() != "long-name")
+            replayed.insert(replay.golden_id);
+    Words missing;
+    for (auto const& golden : golden_decisions())
+        if (Replay const plain{golden.id, {"plain"}};
+            !replayed.contains(golden.id) &&
+            generation::convention_of(ScenarioParts::of(golden.scenario)).empty() && plain.timeline())
+            missing.push_back(plain.id());
+    EXPECT_TRUE(missing.empty()) << fmt::format("append to replays.txt:\n{}", fmt::join(missing, "\n"));
+}
+
+// The other names must have another outcome than the golden message, or a wrong eviction would not show.
+TEST(ReplaySelection, ManyNamesAreSentInEachDirectionAndOnceGetStuck) {
+    Kinds found;
+    for (auto const& id : listed_ids()) {
+        auto const replay = Replay::with_id(id).value();
+        if (replay.words.front() != "many-names") continue;
+        auto const golden = replay.scenario().value();
+        auto other = golden;
+        other.message.to_service_name = ServiceName("Other1");
+        EXPECT_NE(Decision(other).permitted, Decision(golden).permitted) << id;
+        if (Decision(other).ends() != "delay")
+            found.insert(golden.is_outgoing() ? "outgoing" : "incoming");
+        else if (replay.words.back().ends_with("-dropped"))
+            found.insert("stuck");
+    }
+    EXPECT_EQ(found, (Kinds{"incoming", "outgoing", "stuck"}));
 }
 
 }  // namespace

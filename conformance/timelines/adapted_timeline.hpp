@@ -8,13 +8,17 @@
 namespace ssbroute::conformance {
 
 /// Replaces the declared members of a valid timeline's `parameters`. Removes the `acknowledge` events if
-/// `at-once` is declared, and extends a quiet period that is too short for the waits. Then adds the network
-/// timeout and any extra tolerance to that period. With the default times, adapting twice changes nothing.
+/// `at-once` is declared, and extends the timeline to two quiet periods after its last event. Then adds the
+/// network timeout and any extra tolerance. With the default times, adapting twice changes nothing.
 formats::Json adapted(formats::Json timeline, DeclaredParameters const& declared,
                       delivery::Timing timing = {});
 
-/// The case with its timeline adapted. If that changes its meaning, it lists no histories, so the rules judge
-/// the answer.
+/// True only if `adapted` would change nothing.
+bool is_adapted(delivery::Timeline const& timeline, DeclaredParameters const& declared,
+                delivery::Timing timing);
+
+/// A case keeps its listed histories if its parameters keep their meaning, and it ends five minutes after its
+/// last event. Otherwise its timeline is adapted, and the rules judge the answer.
 formats::GoldenTimeline adapted(formats::GoldenTimeline golden, DeclaredParameters const& declared,
                                 delivery::Timing timing = {});
 

@@ -56,12 +56,15 @@ TEST(AdaptedTimeline, KeepsItsEndIfTheLastEventIsRemoved) {
               Json::parse(R"({"at": "2026-01-01T00:10:00Z", "event": "advance"})"));
 }
 
-TEST(AdaptedTimeline, AddsAQuietPeriodOfFiveMinutesOrTheLongestWaitAndItsGrace) {
+TEST(AdaptedTimeline, EndsTwoQuietPeriodsAfterTheLastEvent) {
     auto timeline = commanded_timeline();
     timeline["events"].erase(2);
     EXPECT_EQ(adapted(timeline, {}), commanded_timeline());
     timeline["parameters"]["resend_after"] = {510, 4};
-    EXPECT_EQ(adapted(timeline, {})["events"].back()["at"], "2026-01-01T00:11:00Z");
+    EXPECT_EQ(adapted(timeline, {})["events"].back()["at"], "2026-01-01T00:21:00Z");
+    timeline = commanded_timeline();
+    timeline["parameters"].erase("resend_after");
+    EXPECT_EQ(adapted(timeline, {})["events"].back()["at"], "2026-01-01T00:06:08Z");
 }
 
 TEST(AdaptedTimeline, ExtendsTheQuietPeriodToTwoDeadlinesOfTheLongestDeclaredWait) {
@@ -112,6 +115,15 @@ TEST(AdaptedTimeline, KeepsTheListedHistoriesOnlyIfItsMeaningIsUnchanged) {
     EXPECT_EQ(changed.timeline.parameters().match_again_after, 20);
     EXPECT_TRUE(changed.permitted.empty());
     EXPECT_TRUE(changed.otherwise.empty());
+}
+
+TEST(AdaptedTimeline, OnlyACaseWithListedHistoriesMayEndAfterFiveMinutes) {
+    auto json = commanded_timeline();
+    json["parameters"].erase("resend_after");
+    formats::GoldenTimeline golden{"id", "", "", formats::read_timeline(json).value(), json, {}, {}, {}};
+    EXPECT_EQ(adapted(golden, {}).timeline.end().text(), "2026-01-01T00:06:08Z");
+    golden.permitted = {delivery::History{}};
+    EXPECT_EQ(adapted(golden, {}).timeline.end().text(), "2026-01-01T00:06:00Z");
 }
 
 }  // namespace

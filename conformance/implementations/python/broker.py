@@ -17,7 +17,10 @@ import conversations
 import router
 from variants.broker_deviations import DEVIATIONS
 from variants.broker_variations import SLOW_NETWORK_VARIATIONS, VARIATIONS, random_variations
+from variants.limit_bugs import LIMIT_BUGS
 from variants.route_cache import CACHE_BUGS
+
+REPLAY_BUGS = CACHE_BUGS | LIMIT_BUGS
 from network import Json
 
 IMPLEMENTATION, VERSION = "python broker", "1.0"
@@ -38,7 +41,7 @@ def play(timeline: Json, options: argparse.Namespace) -> list[Json]:
         timeline = with_own_parameters(timeline, options.parameters)
     names = options.vary + (random_variations(options.seed, timeline) if options.vary_randomly else [])
     variations = [change for name, change in (VARIATIONS | SLOW_NETWORK_VARIATIONS).items() if name in names]
-    for change in [*variations, *(CACHE_BUGS.get(name) or DEVIATIONS[name].change for name in options.deviate)]:
+    for change in [*variations, *(REPLAY_BUGS.get(name) or DEVIATIONS[name].change for name in options.deviate)]:
         broker = change.applied_to(broker)
     history = broker(timeline, options.profile, router.picker(options.pick, options.seed, timeline)).run()
     return [step for step in history if step["what"] == "deliver"] if options.deliveries_only else history
@@ -69,7 +72,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--vary", action="append", default=[], choices=VARIATIONS | SLOW_NETWORK_VARIATIONS, metavar="NAME",
                         help="apply a permitted variation")
     parser.add_argument("--vary-randomly", action="store_true", help="apply one or more random variations to each timeline")
-    parser.add_argument("--deviate", action="append", default=[], choices=[*DEVIATIONS, *CACHE_BUGS], metavar="NAME", help="plant a bug")
+    parser.add_argument("--deviate", action="append", default=[], choices=[*DEVIATIONS, *REPLAY_BUGS], metavar="NAME", help="plant a bug")
     parser.add_argument("--list-variations", action="store_true", help="print the permitted variations and exit")
     parser.add_argument("--list-deviations", action="store_true", help="print the bugs and exit")
     parser.set_defaults(answer="outcome")
@@ -91,7 +94,7 @@ def main() -> None:
     elif options.list_deviations:
         for name, deviation in DEVIATIONS.items():
             print(json.dumps({"name": name, "rules": deviation.rules, "what": deviation.change.what}))
-        for name, change in CACHE_BUGS.items():
+        for name, change in REPLAY_BUGS.items():
             print(json.dumps({"name": name, "rules": [], "what": change.what}))
     else:
         for line in sys.stdin.buffer:

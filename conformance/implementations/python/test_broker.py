@@ -11,6 +11,7 @@ from pathlib import Path
 import conversations
 from variants.broker_deviations import DEVIATIONS
 from variants.broker_variations import VARIATIONS
+from variants.limit_bugs import LIMIT_BUGS
 from variants.route_cache import CACHE_BUGS
 
 BROKER = [sys.executable, str(Path(__file__).resolve().with_name("broker.py"))]
@@ -225,8 +226,8 @@ class PlantedBugs(unittest.TestCase):
                 _, report = conform([*OWN_PARAMETERS, "--deviate", name], "--max-failures", "2", *selection, derived=bool(state))
                 self.assertTrue(any(case.get("violated_rule") for case in report["cases"]))
 
-    def test_the_replays_catch_each_cache_bug(self):
-        for name in CACHE_BUGS:
+    def test_the_replays_catch_each_cache_bug_and_limit_bug(self):
+        for name in CACHE_BUGS | LIMIT_BUGS:
             for level in [[]] if name in CACHE_BUGS_THAT_NEED_STEPS else [[], ["--deliveries-only"]]:
                 with self.subTest(name, level=level):
                     status, report = conform(["--deviate", name, *level], *REPLAYS, "--max-failures", "1", derived=True)

@@ -8,7 +8,7 @@ from typing import Any, Callable, NamedTuple
 
 import router
 from variants.broker_change import Change, Replacement, count, skip, then, when
-from conversations import Broker, Copy, Inbox, Message, MirrorState, Side
+from conversations import Broker, Copy, Decision, Inbox, Message, MirrorState, Side
 from network import SECOND, Instant, Json, Route, read_instant
 
 
@@ -479,3 +479,12 @@ bug("sequence-survives-a-new-identifier", "ORDER-1", "A target remembers what it
     inbox=lambda broker, _, side, sender: vars(side.database).setdefault("inboxes", {}).setdefault(sender, Inbox()))
 bug("acknowledges-after-the-end", "ACK-1", "A side that a new identifier has ended still acknowledges.",
     on_acknowledge=then(acknowledge_for_removed_side))
+
+
+def decide_with_first_addresses(broker: Broker, decide: Callable[[Copy], Decision], copy: Copy) -> Decision:
+    decision = decide(copy)
+    decision.instance.addresses = vars(copy.instance).setdefault("first_addresses", decision.instance.addresses)
+    return decision
+
+
+bug("own-addresses-never-change", "LOOP-1 MATCH-2", "an instance's own addresses do not follow a listener", decide=decide_with_first_addresses)

@@ -40,6 +40,9 @@ class RouteCache:
     def expiry(self, named: list[Route], general: list[Route]) -> Time | None:
         return min((route.lifetime for route in named + general if route.lifetime), default=None)
 
+    def store(self, key: Hashable, entry: Entry) -> None:
+        self.entries[key] = entry
+
     def invalidate(self, database: Database, old: Route | None, new: Route | None) -> None:
         for route in (old, new):
             if route:
@@ -71,7 +74,8 @@ class CachedDecision(Decision):
             if not named and identifier is None:
                 named = candidates
             general = [route for route in table if is_general(route) and route not in candidates]
-            entry = self.cache.entries[key] = Entry(database, service, named, general, self.cache.expiry(named, general))
+            entry = Entry(database, service, named, general, self.cache.expiry(named, general))
+            self.cache.store(key, entry)
         self.named = entry.named
         return entry.named + entry.general
 
@@ -171,6 +175,17 @@ class AltersByName(RouteCache):
         super().invalidate(database, *((named[0], named[-1]) if named else (old, new)))
 
 
+class KeepsEvictedKey(RouteCache):
+    """A full cache reuses its oldest slot, but the old key still leads there."""
+
+    CAPACITY = 256
+
+    def store(self, key: Hashable, entry: Entry) -> None:
+        if key not in self.entries and len(self.entries) >= self.CAPACITY:
+            self.entries[list(self.entries)[-self.CAPACITY]] = entry
+        super().store(key, entry)
+
+
 CACHE_BUGS = {
     "cache-folds-case": caching(FoldsCase),
     "cache-truncates-names": caching(TruncatesNames),
@@ -182,4 +197,5 @@ CACHE_BUGS = {
     "cache-ignores-new-lifetime": caching(IgnoresNewLifetime),
     "cache-ignores-new-catch-all": caching(IgnoresNewCatchAll),
     "cache-alters-by-name": caching(AltersByName),
+    "cache-keeps-evicted-key": caching(KeepsEvictedKey),
 }
