@@ -8,6 +8,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 #include <variant>
 #include <vector>
@@ -24,6 +25,8 @@ namespace ssbroute::conformance {
 namespace {
 
 constexpr std::chrono::seconds time_for_shrinking{15};
+// Starting does not count as time, but each fault needs a new start.
+constexpr std::size_t most_faults = 30;
 constexpr std::size_t most_steps_shown = 10;
 
 struct FailingTimeline {
@@ -61,8 +64,16 @@ public:
     // Nothing, unless the timeline fails in the same way as the original case.
     std::optional<FailingTimeline> ask(FuzzedTimeline timeline) {
         watch_({++asked_, 0, 0});
-        auto const answer = process_->ask(timeline.question());
+        auto const before_start = std::chrono::steady_clock::now();
+        auto const started = process_->start();
+        deadline_ += std::chrono::steady_clock::now() - before_start;
+        auto const answer = started.and_then([&](auto const&) { return process_->ask(timeline.question()); });
         if (answer && !*answer) return std::nullopt;  // stopped
+        if (!answer) ++faults_;
+        if (!answer && (!started || verdict_of(answer.error()) != original_.verdict)) {
+            other_fault = answer.error().why;
+            return std::nullopt;
+        }
         auto const response = answer.map([](std::optional<Response> const& given) { return *given; });
         auto judgement = timeline.assess(options_.declared, response, stop_).judgement;
         if (judgement.verdict != original_.verdict ||
@@ -98,10 +109,15 @@ public:
 
     // If set, a failure must break this rule.
     std::optional<std::string_view> rule;
+    // The last crash, timeout or protocol mistake that is not the original failure.
+    std::string other_fault;
+    bool is_cut_short = false;
 
 private:
-    [[nodiscard]] bool has_time() const {
-        return !stop_.requested() && std::chrono::steady_clock::now() < deadline_;
+    bool has_time() {
+        is_cut_short =
+            stop_.requested() || deadline_ <= std::chrono::steady_clock::now() || most_faults <= faults_;
+        return !is_cut_short;
     }
 
     CaseReport const& original_;
@@ -109,6 +125,7 @@ private:
     Stop const& stop_;
     std::function<void(Progress const&)> const& watch_;
     std::size_t asked_ = 0;
+    std::size_t faults_ = 0;
     std::chrono::steady_clock::time_point deadline_ = std::chrono::steady_clock::now() + time_for_shrinking;
     std::unique_ptr<Implementation> process_;
 };
@@ -148,52 +165,68 @@ void remove_empty_members(formats::OrderedJson& value) {
         if (value.contains(name) && value[name].empty()) value.erase(name);
 }
 
+// A derived timeline is preferred, because it has simpler forms with ids.
+CaseReport const* smallest_failing_case(Report const& report) {
+    CaseReport const* found = nullptr;
+    std::tuple<Rank, bool, std::size_t> smallest;
+    for (auto const& one : report.cases) {
+        // Each experiment with a timeout could take as long again.
+        if (!fails_a_rule(report, one) || one.verdict == Verdict::timeout) continue;
+        std::size_t events = 0;
+        for (auto const& event : one.question["events"]) events += event.value("count", std::size_t{1});
+        std::tuple const size(rank_of(one), !is_derived_timeline(one.id), events);
+        if (found != nullptr && smallest <= size) continue;
+        found = &one;
+        smallest = size;
+    }
+    return found;
+}
+
 }  // namespace
 
 void find_smallest_timeline(Summary& summary, Report const& report, RunOptions const& options,
                             Stop const& stop, std::function<void(Progress const&)> const& watch) {
-    CaseReport const* original = nullptr;
-    std::pair<Rank, std::size_t> smallest;
-    for (auto const& one : report.cases) {
-        // Each experiment with a timeout could take as long again.
-        if (!fails_a_rule(report, one) || one.verdict == Verdict::timeout || !is_derived_timeline(one.id))
-            continue;
-        std::pair size(rank_of(one), std::size_t{0});
-        for (auto const& event : one.question["events"]) size.second += event.value("count", std::size_t{1});
-        if (original != nullptr && smallest <= size) continue;
-        original = &one;
-        smallest = size;
-    }
+    auto const* original = smallest_failing_case(report);
     if (original == nullptr) return;
+    TimelineShrinker shrinker(*original, options, stop, watch);
     auto const report_no_recurrence = [&] {
         // A history that only contradicts the other cases' readings never fails on its own.
         if (stop.requested() || (original->some_reading_permits && original->violated_rule.empty())) return;
         summary.hints.push_back(
-            fmt::format("The failure of {} did not recur in a new process, so it was not reduced.\n"
-                        "If your broker makes random choices, give it a fixed seed. Otherwise, look for "
-                        "state that an earlier timeline left behind.",
-                        original->id));
+            !shrinker.other_fault.empty()
+                ? fmt::format("The failure of {} was not reduced, because the implementation {}.",
+                              original->id, shrinker.other_fault)
+                : fmt::format(
+                      "The failure of {} did not recur in a new process, so it was not reduced.\n"
+                      "If your broker makes random choices, give it a fixed seed. Otherwise, look for "
+                      "state that an earlier timeline left behind.",
+                      original->id));
     };
 
     auto const with_id = [&](std::string const& id) {
         return FuzzedTimeline::derived(id, report.implementation.parameters, options.timing);
     };
-    TimelineShrinker shrinker(*original, options, stop, watch);
     // One bug can break several rules, but a simpler timeline with another rule could also be a known
     // failure.
     if (!options.known.empty()) shrinker.rule = original->violated_rule;
-    auto failure = shrinker.ask(with_id(original->id));
+    bool const is_derived = is_derived_timeline(original->id);
+    auto failure = shrinker.ask(
+        is_derived ? with_id(original->id)
+                   : FuzzedTimeline{0, formats::read_timeline(formats::Json(original->question)).value(),
+                                    options.timing});
     if (!failure) return report_no_recurrence();
-    shrinker.shrink(*failure, [&](FuzzedTimeline const& timeline) {
-        std::vector<FuzzedTimeline> variants;
-        for (auto const& one : simpler_timeline_ids(timeline.id)) variants.push_back(with_id(one));
-        return variants;
-    });
+    if (is_derived)
+        shrinker.shrink(*failure, [&](FuzzedTimeline const& timeline) {
+            std::vector<FuzzedTimeline> variants;
+            for (auto const& one : simpler_timeline_ids(timeline.id)) variants.push_back(with_id(one));
+            return variants;
+        });
     auto const id = failure->asked.id;
     shrinker.rule = failure->judgement.violated_rule;
     shrinker.shrink(*failure, [](FuzzedTimeline const& timeline) { return timeline.simpler(); });
     // The variants shared a process, so the result could depend on the earlier ones.
     shrinker.use_new_process();
+    auto const fault = std::exchange(shrinker.other_fault, "");
     failure = shrinker.ask(std::move(failure->asked));
     if (!failure) return report_no_recurrence();
 
@@ -201,8 +234,13 @@ void find_smallest_timeline(Summary& summary, Report const& report, RunOptions c
                            failure->judgement.explanation, true, step_notes(*failure)};
     remove_empty_members(result.scenario);
     bool const is_replay = replays::Replay::with_id(id).has_value();
-    result.notes.push_back(
-        fmt::format("The simplest failing {}, which --filter accepts: {}", is_replay ? "replay" : "row", id));
+    if (shrinker.is_cut_short)
+        result.notes.emplace_back("The time for reducing ran out, so a smaller timeline may fail too.");
+    if (!fault.empty())
+        result.notes.push_back(fmt::format("On a smaller timeline, the implementation {}.", fault));
+    if (is_derived)
+        result.notes.push_back(fmt::format("The simplest failing {}, which --filter accepts: {}",
+                                           is_replay ? "replay" : "row", id));
     if (auto const& cited = failure->judgement.cited_steps; is_replay && !cited.empty())
         result.decision =
             replays::failed_decision_text(failure->asked.timeline, failure->steps, cited.front(),

@@ -10,6 +10,7 @@
 #include "conformance/replay/variations.hpp"
 #include "delivery/judge/chronology.hpp"
 #include "delivery/timeline/event_words.hpp"
+#include "delivery/timeline/observation_words.hpp"
 #include "formats/json/scenario_json.hpp"
 #include "oracle/decision_words.hpp"
 
@@ -96,6 +97,11 @@ std::string failed_decision_text(delivery::Timeline const& timeline, delivery::H
     auto text = section(fmt::format("At {}, the instance '{}' routes {}, {}. The permitted outcomes",
                                     cited.at.text(), name_of_here, cited.message, message_text(message)),
                         outcomes);
+    std::vector<std::string> taken;
+    for (auto const& step : steps)
+        if (step.message == cited.message && step.part == delivery::Part::message)
+            taken.push_back(fmt::format("{} {}: {}", step.at.text(), step.instance, step_in_words(step)));
+    text += section(fmt::format("What the broker did with {}", cited.message), taken);
     std::vector<std::string> applied;
     for (auto const& step : trace)
         if (step.passing == Passing::passed)

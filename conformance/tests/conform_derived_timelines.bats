@@ -30,9 +30,9 @@ own_timers='{"acknowledgements": "at-once", "resend_after": [7, 200], "match_aga
 
 @test "the simulator conforms, with one history and with all" {
     run -0 conform --timelines --filter 'derived/*' --shard 1/2 --impl "${SSBROUTE@Q} serve --sample 1"
-    shows ': ([0-9]{3}) cases, \1 conforms$'
+    shows ': ([0-9]{3,}) cases, \1 conforms$'
     run -0 conform --timelines --filter 'derived/*' --shard 2/2 --impl "${SSBROUTE@Q} serve"
-    shows ': ([0-9]{3}) cases, \1 conforms$'
+    shows ': ([0-9]{3,}) cases, \1 conforms$'
 }
 
 @test "cases prints them on request, and conform reads them" {
@@ -70,7 +70,7 @@ own_timers='{"acknowledgements": "at-once", "resend_after": [7, 200], "match_aga
 
 @test "the failure of a replay begins with the routing decision" {
     run -1 conform --timelines --filter "$example/plain+route2-extended+name-space+name-case" --impl "$broker --deviate cache-folds-case"
-    [[ $(head -n 20 <<<"$output") == *"m2, from"*"to 'OrderParts'"*MATCH-2*'The routes of'*OrderPartsRoute*"m1 is sent"*"to 'oRDERpARTS'"* ]]
+    [[ $(head -n 22 <<<"$output") == *"m2, from"*"to 'OrderParts'"*'What the broker did with m2'*delayed*MATCH-2*'The routes of'*OrderPartsRoute*"m1 is sent"*"to 'oRDERpARTS'"* ]]
     shows "simplest failing replay.*: $example/name-case$"
 }
 
@@ -101,6 +101,42 @@ END
     [ "${#lines[@]}" -lt 60 ]
     grep -q 'Smallest failing timeline' report.html
     [ "$(grep -c '^<tr' report.html)" -lt 200 ]
+}
+
+@test "the route that decides by MATCH-4 is not marked as not taken" {
+    run -1 conform --timelines --filter "$rows/replay/rules/dynamic-routing/outgoing/plain" --impl "$broker --deviate never-requests"
+    shows 'MATCH-4'
+    shows '^    [{].*"remote_service_name":"SQL/ServiceBroker'
+    shows_not "not taken: this route is for 'SQL/ServiceBroker"
+}
+
+@test "the failure of a golden timeline is reduced too" {
+    run -1 conform --timelines --max-failures 1 --impl "$broker --deviate queue-lost-at-restart"
+    [[ ${lines[0]} == 'Smallest failing timeline, reduced from timelines/'* ]]
+    shows '"event": "instance-down"'
+    shows_not 'Inferred readings:|simplest failing'
+}
+
+@test "a crash during the reduction is reported" {
+    cat >fragile.py <<'END'
+import json, sys
+for line in sys.stdin:
+    if len(json.loads(line).get("timeline", {}).get("instances", [])) == 2 and '"instance-down"' not in line:
+        sys.exit(1)
+    print(line, end="", flush=True)
+END
+    run -1 conform --timelines --filter "$rows/unreachable/restart-at-sender+few" --impl "python3 fragile.py | $broker --deviate queue-lost-at-restart"
+    shows '^Smallest failing timeline'
+    shows 'On a smaller timeline, the implementation '
+}
+
+@test "a stale route gets no hint about the tolerance, and a backoff blames no routing rule" {
+    run -1 conform --timelines --filter "$example/plain+route2-shortened" --impl "$broker --deviate cache-ignores-new-lifetime"
+    shows_not '[-]-tolerance'
+    run -1 conform --timelines --no-derived --max-failures 1 --impl "$broker --vary fails-during-backoff"
+    shows 'passes with --network-timeout'
+    shows 'the address is right'
+    shows_not '^(MATCH|CHOOSE)-'
 }
 
 @test "a failure that does not recur is reported as such" {

@@ -89,8 +89,8 @@ void search_timings(JudgedHistory const& judged, Reruns& reruns, HistoryHints& h
         if (result == Reruns::Result::untried) hints.untried_timings.push_back(timing);
         return result == Reruns::Result::rejected;
     };
-    bool const tolerance_fails =
-        given.tolerance < generous.tolerance && is_rejected({generous.tolerance, given.network_timeout});
+    bool const tolerance_fails = !judged.has_one_clock && given.tolerance < generous.tolerance &&
+                                 is_rejected({generous.tolerance, given.network_timeout});
     bool const timeout_fails = given.network_timeout < generous.network_timeout &&
                                is_rejected({given.tolerance, generous.network_timeout});
     if (tolerance_fails && timeout_fails) is_rejected(generous);

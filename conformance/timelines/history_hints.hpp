@@ -22,6 +22,8 @@ struct JudgedHistory {
     delivery::Check::Verdict verdict = delivery::Check::Verdict::permitted;
     /// The readings that the judge asked for.
     Answers consulted = 0;
+    /// An adapter has one clock, so a larger tolerance could only hide its bug.
+    bool has_one_clock = false;
 };
 
 struct HistoryHints {

@@ -66,15 +66,30 @@ std::optional<TransmissionStatus> expected_status(Scenario const& scenario, Outc
     }
 }
 
+namespace {
+
+// The routes with which MATCH-4 ends a decision are not chosen, but neither are they eliminated.
+std::vector<WhyNot> eliminated(std::vector<WhyNot> routes, std::vector<TraceStep> const& trace) {
+    for (auto const& step : trace)
+        if (step.rule == Rule::match_4 && step.passing == Passing::passed && step.routes && !routes.empty())
+            std::erase_if(routes, [&, last = routes.back().round](WhyNot const& one) {
+                return one.round == last &&
+                       std::count(step.routes->begin(), step.routes->end(), one.route) > 0;
+            });
+    return routes;
+}
+
+}  // namespace
+
 Explanation explain(Scenario const& scenario, Outcome const& outcome, std::vector<TraceStep> trace) {
-    auto routes = why_not(scenario, trace);
+    auto routes = eliminated(why_not(scenario, trace), trace);
     auto const in_queue = expected_status(scenario, outcome, trace);
     return {std::move(trace), std::move(routes), in_queue};
 }
 
 Explanation explain_under(Profile const& followed, Scenario const& scenario, Outcome const& outcome,
                           std::vector<TraceStep> trace) {
-    auto routes = why_not(scenario, trace, followed);
+    auto routes = eliminated(why_not(scenario, trace, followed), trace);
     auto const in_queue = expected_status(scenario, outcome, trace);
     return {std::move(trace), std::move(routes), in_queue};
 }

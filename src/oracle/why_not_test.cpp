@@ -188,9 +188,7 @@ TEST(WhyNot, Match4EndedMatching) {
                 database("A").routing_by({route("R"), route("D").to(dynamic_routing_service)}),
             });
     EXPECT_THAT(why(scenario, "delay, route requested"),
-                ElementsAre("A.R MATCH-4: the dynamic routing service is asked first",
-                            "A.D MATCH-2: this route is for 'SQL/ServiceBroker/BrokerConfiguration', the "
-                            "message is for 'Svc'"));
+                ElementsAre("A.R MATCH-4: the dynamic routing service is asked first"));
 }
 
 TEST(WhyNot, WaitingForAnAnswerEndedMatching) {

@@ -46,8 +46,9 @@ std::string failure_hints(conformance::Report const& report, conformance::Summar
     for (auto const& step : *history)
         if (!judge.accept_step(step)) break;
     auto const verdict = judge.finish().verdict;
-    auto hints = conformance::find_hints({*timeline, *history, false, answers, options, verdict, consulted},
-                                         conformance::hint_budget(judge.work()));
+    auto hints =
+        conformance::find_hints({*timeline, *history, false, answers, options, verdict, consulted, true},
+                                conformance::hint_budget(judge.work()));
     // The run has already judged the history under every reading.
     hints.untried_readings = {};
     auto const lines = hints_text(hints, report.timing);

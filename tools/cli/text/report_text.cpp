@@ -242,6 +242,12 @@ bool is_unfinished_router(Report const& report, Summary const& summary) {
            summary.tally.failures() + summary.tally.known_failures() > 0;
 }
 
+bool is_consistent(conformance::ReadingProfile const& profile) {
+    return std::none_of(
+        conformance::all_readings.begin(), conformance::all_readings.end(),
+        [&](auto const& one) { return std::holds_alternative<conformance::Inconsistent>(profile.of(one)); });
+}
+
 std::string other_answers_text(conformance::ReadingProfile const& profile) {
     auto const answers = profile.followed({}).answers;
     if (answers == 0) return "";
@@ -385,7 +391,9 @@ std::string report_text(Report const& report, Summary const& summary) {
     text += examples_text(report, summary) + cases_text(report, most_shown) + not_asked_text(report) +
             (is_brief && !tally.passes() ? "" : contested_text(report, summary)) +
             unsupported_text(summary, most_shown) + frequencies_text(report) + warnings_text(report);
-    text += is_brief ? other_answers_text(summary.profile) : inferred_readings_text(report, summary.profile);
+    text += is_brief || (has_reduced_timeline && is_consistent(summary.profile))
+                ? other_answers_text(summary.profile)
+                : inferred_readings_text(report, summary.profile);
     text += known_failures_text(report, tally);
     text += counts_text(report.implementation, tally, report.selected);
     if (report.suite == conformance::Suite::timelines)
