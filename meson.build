@@ -1,7 +1,7 @@
 project(
     'ssbroute',
     'cpp',
-    version: '0.14.0',
+    version: '0.15.0',
     license: 'Apache-2.0',
     meson_version: '>=1.0.0',
     default_options: [

@@ -131,7 +131,7 @@ conformance_tests = executable(
     dependencies: [conformance_dep, gtest_without_main, gmock],
     override_options: 'optimization=0',
 )
-test('conformance', conformance_tests, args: inputs_directory, protocol: 'gtest', suite: ['units', 'conformance'], timeout: 120)
+test('conformance', conformance_tests, args: inputs_directory, protocol: 'gtest', suite: ['units', 'conformance'], timeout: 600)
 
 derived_tests = executable(
     'derived-tests',

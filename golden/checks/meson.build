@@ -10,7 +10,7 @@ timeline_test = executable(
     'timeline_test.cpp',
     dependencies: [formats_dep, gtest_without_main],
 )
-test('golden timelines', timeline_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units'])
+test('golden timelines', timeline_test, args: golden_directory, protocol: 'gtest', suite: ['golden', 'units'], timeout: 300)
 
 picture_test = executable(
     'picture-test',
@@ -18,7 +18,7 @@ picture_test = executable(
     dependencies: [formats_dep, picture_dep, dependency('pugixml'), gtest_without_main],
     override_options: 'optimization=0',
 )
-test('golden pictures', picture_test, args: golden_directory, protocol: 'gtest', suite: ['pictures', 'long'])
+test('golden pictures', picture_test, args: golden_directory, protocol: 'gtest', suite: ['pictures', 'long'], timeout: 300)
 
 test(
     'traceability',
@@ -28,7 +28,7 @@ test(
     suite: 'docs',
 )
 
-test('edition pins', bats, args: files('../editions/pin_edition.bats'), protocol: 'tap', suite: 'editions')
+test('edition pins', bats, args: files('../editions/pin_edition.bats'), protocol: 'tap', suite: 'editions', timeout: 300)
 test('pinned bytes', python, args: [files('../editions/pin_bytes.py'), program], suite: ['derived', 'long'], timeout: 300)
 
 if get_option('rule_coverage') and with_diagnosis

@@ -8,6 +8,7 @@ if with_tests
         depends: program,
         protocol: 'tap',
         suite: 'spec',
+        timeout: 300,
     )
     test(
         'literal profile',

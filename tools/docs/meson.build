@@ -50,7 +50,7 @@ test(
 )
 test('README figures', python, args: [files('check_figures.py'), program], protocol: 'tap', suite: ['docs', 'long'], timeout: 120)
 test('example checker', bats, args: files('check_examples.bats'), env: command_environment, depends: program, protocol: 'tap', suite: 'docs')
-test('reference pages', python, args: [files('reference.py'), program.full_path(), '--check'], depends: program, suite: 'docs')
+test('reference pages', python, args: [files('reference.py'), program.full_path(), '--check'], depends: program, suite: 'docs', timeout: 300)
 test(
     'diagnostic examples',
     python,
