@@ -60,8 +60,16 @@ std::shared_ptr<std::vector<DecisionResult> const> Decisions::results(DecisionIn
     if (origin != nullptr) message.origin_database = *origin;
     auto instance = timeline.instance_for(message, at, view.version);
     if (input.pending) instance = with_pending_requests(instance, {*input.pending});
-    auto const scenario = Scenario::create(std::move(instance), std::move(message), view.now);
-    auto all = all_results(scenario.value(), input.is_message);
+    auto all = all_results(Scenario::create(instance, message, view.now).value(), input.is_message);
+    // An instance need not recognize a listener that it holds as its own address.
+    if (auto const& listed = timeline.instances()[at].instance;
+        instance.addresses().size() > listed.addresses().size() &&
+        std::any_of(all.begin(), all.end(),
+                    [](auto const& one) { return one.decided.rules.contains(Rule::loop_1); }))
+        for (auto& one :
+             all_results(Scenario::create(with_addresses_of(listed, instance), message, view.now).value(),
+                         input.is_message))
+            all.push_back(std::move(one));
     chronology_.count_work(work_per_decision * all.size());
     for (std::size_t i = all.size(); i-- > 0;) {
         auto const& identifier = all[i].decided.identifier;

@@ -79,6 +79,12 @@ bool Participants::follows_delivery(MessageKey reply, Participant target) const 
            (first->second == at && dialog.begun == at && dialog.initiator_sends.front() < reply.event);
 }
 
+UtcTime Participants::pinned_elsewhere(MessageKey reply, Participant sender) const {
+    auto const& initiator = log_.progress(time_.send(reply).conversation, SentBy::initiator);
+    auto const& own = time_.timeline().after(reply.event).identifier(sender.side.database, sender.instance);
+    return own == initiator.pinned_to ? never() : initiator.pinned_at.value_or(never());
+}
+
 std::optional<MessageKey> Participants::first_sent_after(std::size_t conversation, SentBy side,
                                                          std::optional<MessageKey> last,
                                                          std::optional<MessageKey> known) {

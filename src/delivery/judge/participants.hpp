@@ -38,6 +38,8 @@ public:
     std::optional<Participant> only_sender(MessageKey reply);
     /// Whether the reply's `send` event comes after the first delivery in the target.
     [[nodiscard]] bool follows_delivery(MessageKey reply, Participant target) const;
+    /// When the history pins the conversation to another target than this sender of the reply, or `never`.
+    [[nodiscard]] UtcTime pinned_elsewhere(MessageKey reply, Participant sender) const;
     /// The side's first message after `last` that was certainly sent. The search ends at `known`.
     std::optional<MessageKey> first_sent_after(std::size_t conversation, SentBy side,
                                                std::optional<MessageKey> last,

@@ -44,6 +44,12 @@ Instance with_pending_requests(Instance const& instance, std::vector<ServiceName
     return Instance::create(std::move(parts)).value();
 }
 
+Instance with_addresses_of(Instance const& other, Instance const& instance) {
+    auto parts = parts_of(instance);
+    parts.addresses.assign(other.addresses().begin(), other.addresses().end());
+    return Instance::create(std::move(parts)).value();
+}
+
 InstanceState::InstanceState(InstanceSetup const& setup)
     : role(setup.role),
       mirrored_databases(setup.mirrored_databases),

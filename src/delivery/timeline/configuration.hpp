@@ -63,6 +63,7 @@ bool is_loopback(Address const& address);
 
 /// The instance with requests pending for these services.
 Instance with_pending_requests(Instance const& instance, std::vector<ServiceName> services);
+Instance with_addresses_of(Instance const& other, Instance const& instance);
 
 class Configuration {
 public:

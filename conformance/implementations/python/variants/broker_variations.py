@@ -11,7 +11,7 @@ from typing import Any, Callable
 
 from variants.broker_change import Change, Replacement, count, then, when
 from variants.route_cache import RouteCache, caching
-from conversations import Broker, Copy, Inbox, Message, Side
+from conversations import Broker, Copy, Decision, Inbox, Message, Side
 from network import SECOND, Instant, Json, Route, read_instant, same_identifier, write_instant
 
 FAILED_ATTEMPTS = ("delay", "unreachable", "no-answer", "denies")
@@ -287,6 +287,12 @@ def random_variations(seed: int, timeline: Json) -> list[str]:
     return dice.sample(list(VARIATIONS), dice.choice([1, 4, 10, 20]))
 
 
+def decide_without_listeners(broker: Broker, decide: Callable[[Copy], Decision], copy: Copy) -> Decision:
+    decision = decide(copy)
+    decision.instance.addresses = copy.instance.own_addresses
+    return decision
+
+
 VARIATIONS = {
     # Timing
     "retries-early": Change("Every wait lasts at most seven seconds.",
@@ -335,6 +341,7 @@ VARIATIONS = {
 
     # Routing
     "caches-routes": caching(RouteCache),
+    "sends-to-its-listener": Change("A listener is not among an instance's own addresses.", decide=decide_without_listeners),
 
     # Network
     "lossy-network": Change("A copy is lost if its link, its sender or its receiver fails within a second after it left.",
