@@ -19,12 +19,11 @@ from variants.broker_deviations import DEVIATIONS
 from variants.broker_variations import SLOW_NETWORK_VARIATIONS, VARIATIONS, random_variations
 from variants.limit_bugs import LIMIT_BUGS
 from variants.route_cache import CACHE_BUGS
-
-REPLAY_BUGS = CACHE_BUGS | LIMIT_BUGS
 from network import Json
 
 IMPLEMENTATION, VERSION = "python broker", "1.0"
 READINGS = router.READINGS | conversations.READINGS
+REPLAY_BUGS = CACHE_BUGS | LIMIT_BUGS
 
 
 def with_own_parameters(timeline: Json, parameters: Json) -> Json:

@@ -1,5 +1,5 @@
 // The diagnosis: the verdict, the map, the messages grouped by cause, and the fix script.
-import { useMemo, useRef, useState } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import { CopyButton, Disclosure, Paged, SaveButton } from '../controls.mjs';
 import { Caveats, Diagnostic, hasVerifiedFix } from '../diagnostic.mjs';
 import { html } from '../html.mjs';

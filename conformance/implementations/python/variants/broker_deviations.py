@@ -487,4 +487,5 @@ def decide_with_first_addresses(broker: Broker, decide: Callable[[Copy], Decisio
     return decision
 
 
-bug("own-addresses-never-change", "MATCH-2", "An instance keeps the own addresses of its first decision.", decide=decide_with_first_addresses)
+bug("own-addresses-never-change", "MATCH-2", "An instance keeps the own addresses of its first decision.",
+    decide=decide_with_first_addresses)
