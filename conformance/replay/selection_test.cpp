@@ -84,7 +84,9 @@ public:
     Candidate(Replay replay, ScenarioParts const& golden)
         : base(std::move(replay)), size(size_of(golden)), golden_(golden) {
         for (auto const& variation : variations_of(golden)) {
-            if (variation.kind == "many-names" || (variation.route && !matters(variation))) continue;
+            if (variation.kind == "many-names" ||
+                (variation.route && without_route(variation).permitted == decision_.permitted))
+                continue;
             auto const probes = probes_of(golden, variation.rounds);
             if (!probes) continue;
             auto const situations = situations_in(variation, *probes);
@@ -113,12 +115,11 @@ private:
         return {is_first ? Place::first : Place::later};
     }
 
-    // Whether the outcomes change without the route.
-    [[nodiscard]] bool matters(Variation const& variation) const {
+    [[nodiscard]] Decision without_route(Variation const& variation) const {
         auto without = golden_;
         std::erase_if(without.database(variation.database).routes,
                       [&](Route const& one) { return one.name == variation.route->name; });
-        return Decision(without).permitted != decision_.permitted;
+        return Decision(without);
     }
 
     // The shape of what the variation changes.
@@ -156,12 +157,13 @@ private:
                            decision_.ends() == "send"
                        ? Kinds{"on a new connection"}
                        : Kinds{};
-        // Deliveries show an early expiry only if the message should leave.
-        if (variation.kind == "distant")
-            return decision_.ends() == "send"
-                       ? Kinds{fmt::format("outgoing {}, any service {}", golden_.is_outgoing(),
-                                           !variation.route->remote_service_name)}
-                       : Kinds{};
+        if (variation.kind == "distant") {
+            if (decision_.ends() != "send" || decision_.permitted.size() > 1) return {};
+            // Deliveries show an early expiry only if it sends the message elsewhere.
+            return {fmt::format("outgoing {}, any service {}, elsewhere {}", golden_.is_outgoing(),
+                                !variation.route->remote_service_name,
+                                without_route(variation).ends() == "send")};
+        }
         if (variation.kind == "route-for-pin") {
             if (probes[0].permitted != decision_.permitted || decision_.permitted.size() > 1) return {};
             probes[1].scenario.message.to_broker_instance =
