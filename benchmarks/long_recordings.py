@@ -60,7 +60,7 @@ def stores(count: int) -> Json:
 
 
 def hub_with_stores(count: int) -> Json:
-    """Each store begins its conversations while its link is down. The hub is restored halfway."""
+    """Each store begins its conversations while its link is down. The hub is restored halfway, so half of the last messages are lost."""
     def changes(cycle: int, second: int) -> list[Json]:
         link = {"from": "hub", "to": f"store{cycle}"}
         restore = event(second, "identifier-changed", instance="hub", database="Data", service_broker_guid=identifier(count + 1))
@@ -70,7 +70,10 @@ def hub_with_stores(count: int) -> Json:
               for number in range(count)]
     instances = [server("hub", 0, "Parts", routes)]
     instances += [server(f"store{number}", number + 1, "Orders", [route("Parts", "hub")]) for number in range(count)]
-    return timeline(instances, count, changes, lambda cycle: {"instance": f"store{cycle}"}, has_replies=True)
+    given = timeline(instances, count, changes, lambda cycle: {"instance": f"store{cycle}"}, has_replies=True)
+    given["events"][-1:-1] = [event(count * CYCLE_SECONDS, "send", message=f"last{one['id']}", conversation=one["id"])
+                              for one in given["conversations"]]
+    return given
 
 
 def restores(count: int) -> Json:
