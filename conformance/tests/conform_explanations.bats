@@ -223,7 +223,8 @@ listed_in_html() { grep -oE '<div id="[^"]+' "$1" | cut -d '"' -f 2 | paste -sd 
         --impl "$broker --reading both-claim=neither --deviate queue-lost-at-restart"
     shows 'permitted only under both-claim=neither'
     [[ $(listed) == timelines/restarts/* ]]
-    [[ $(grep -m 1 'Simplest case' <<<"$output") == *timelines/restarts/* ]]
+    shows '^Smallest failing timeline, reduced from timelines/restarts/'
+    [[ $(grep -m 1 'failing cases break' <<<"$output") == DELAY-1* ]]
 }
 
 @test "--exhaustive lists a failure that no reading permits first" {
