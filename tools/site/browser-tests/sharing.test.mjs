@@ -225,7 +225,7 @@ sharingTest('no link has a password of a script that lacks a delimiter', async (
     let refused = 0;
     for (const at of [added.length, ...delimiters]) {
         await choose(write(`typo${at}.sql`, `${healthy}GO\n${added.slice(0, at)}${added.slice(at + 1)}\n`));
-        await heading(/cannot be used|The message arrives|Cannot tell/u);
+        await heading(/cannot be used|The message arrives|Cannot tell from/u);
         const isRefused = (await page.getByText('is a closing ] or quote missing?').count()) > 0;
         refused += isRefused ? 1 : 0;
         if (isRefused) {
@@ -236,7 +236,8 @@ sharingTest('no link has a password of a script that lacks a delimiter', async (
         }
         await press('Clear all');
     }
-    assert.equal(refused, 2);
+    // Only the queue's name can swallow the password. The other deletions are syntax errors.
+    assert.equal(refused, 1);
 });
 
 sharingTest('there is no link while a fix is previewed', async ({ page, choose, press, heading, taken }) => {
